@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/models/common/saturating.h"
-
 namespace swimscope::gui {
 
 namespace {
@@ -28,6 +26,7 @@ void SessionModels::reset(const events::Capabilities& capabilities) {
     m_isLive = true;
     m_hasEnded = false;
     console.clear();
+    nodes.reset(m_capabilities);
     resetExceptConsole();
 }
 
@@ -40,7 +39,7 @@ void SessionModels::resetExceptConsole() {
         }
     }
     m_liveHeadline = {};
-    nodes.reset(m_capabilities);
+    nodes.clearNodes();
     findings.clear();
     connectivity.clear();
     memberViews.clear();
@@ -51,10 +50,7 @@ void SessionModels::receive(const std::vector<events::FeedRecord>& records) {
         if (m_capabilities.hasHistory) {
             addToDigests(record);
         }
-        const auto* message = record.as<events::MessageRecord>();
-        if (message && !message->isUpdate && !message->isOutgoing()) {
-            m_liveUnread = addSaturating(m_liveUnread, std::size_t{1});
-        } else if (const auto* update = record.as<events::StatusUpdate>()) {
+        if (const auto* update = record.as<events::StatusUpdate>()) {
             m_liveHeadline = {update->status, WallClock::fromRecord(record)};
         }
     }
@@ -81,16 +77,13 @@ void SessionModels::show(const std::vector<events::FeedRecord>& records, bool is
         memberViews.apply(records);
         connectivity.apply(records);
     }
-    if (!m_isLive || !m_capabilities.isRealTime) {
-        console.setUnreadCount(0);
-    }
     if (isReset || !m_isLive) {
         memberViews.startPendingBuild();
     }
 }
 
 void SessionModels::beginJump(const std::vector<events::FeedRecord>& records) {
-    nodes.reset(m_capabilities);
+    nodes.clearNodes();
     console.clear();
     memberViews.beginJump();
     connectivity.beginJump();
@@ -118,10 +111,7 @@ void SessionModels::markEnded() {
 }
 
 void SessionModels::suspendLive() {
-    if (m_isLive) {
-        m_liveUnread = console.unreadCount();
-        m_isLive = false;
-    }
+    m_isLive = false;
 }
 
 void SessionModels::resumeLive() {
@@ -135,7 +125,6 @@ void SessionModels::resumeLive() {
         records.push_back(std::move(record));
     }
     show(records, /*isReset=*/true);
-    console.setUnreadCount(m_liveUnread);
     if (m_hasEnded) {
         markEnded();
     }

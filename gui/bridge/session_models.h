@@ -61,8 +61,6 @@ private:
     events::Capabilities m_capabilities;
     Digests m_digests;
     ClusterHeadline m_liveHeadline;
-    /// Number of unread live messages while a replay is open.
-    int m_liveUnread = 0;
     bool m_isLive = true;
     bool m_hasEnded = false;
 };

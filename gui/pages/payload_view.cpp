@@ -1,12 +1,16 @@
 #include "gui/pages/payload_view.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QSyntaxHighlighter>
+#include <QTextBlock>
 #include <QToolButton>
+#include <QtMath>
 #include <algorithm>
 #include <utility>
 
@@ -21,8 +25,8 @@ namespace {
 
 /// Laying out more text would block the GUI noticeably.
 constexpr qsizetype kMaxShownChars = 100'000;
-/// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
-constexpr int kWideHexDumpChars = 77;
+constexpr int kMaxCompactPayloadLines = 12;
+constexpr int kCompactPayloadMargin = 8;
 
 /// The time to wrap a line grows with the square of its length.
 constexpr qsizetype kMaxLineChars = 2000;
@@ -40,15 +44,18 @@ QString breakLongLines(const QString& text) {
     return lines.join(u'\n');
 }
 
-/// Colors added and removed lines while `base` is set.
-class DiffHighlighter final : public QSyntaxHighlighter {
+/// Colors added and removed lines while `base` is set, and otherwise the keys of indented JSON.
+class PayloadHighlighter final : public QSyntaxHighlighter {
 public:
-    DiffHighlighter(QTextDocument* text, const std::optional<QByteArray>& base)
+    PayloadHighlighter(QTextDocument* text, const std::optional<QByteArray>& base)
         : QSyntaxHighlighter(text), m_base(base) {}
 
 private:
     void highlightBlock(const QString& line) override {
-        if (m_base && (line.startsWith(u'+') || line.startsWith(u'-'))) {
+        static const QRegularExpression key(QStringLiteral("^ +\"[^\"]*\"(?=: )"));
+        if (!m_base) {
+            setFormat(0, static_cast<int>(key.match(line).capturedLength()), theme().link);
+        } else if (line.startsWith(u'+') || line.startsWith(u'-')) {
             setFormat(0, static_cast<int>(line.size()),
                       line[0] == u'+' ? theme().ok : theme().error);
         }
@@ -68,8 +75,12 @@ PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& pr
     m_formats[Hex]->setText(tr("Hex"));
     m_copy = makeButton(m_toolBar, prefix + QStringLiteral("copyPayloadButton"));
     m_copy->setText(tr("Copy"));
-    makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex], Stretch{},
-                              Spacing{8}, m_copy, Spacing{8}, action});
+    QBoxLayout* row = makeRowLayout(m_toolBar, {m_formats[Json], m_formats[Text], m_formats[Hex],
+                                                Stretch{}, Spacing{8}, m_copy});
+    if (action != nullptr) {
+        row->addSpacing(8);
+        row->addWidget(action);
+    }
     m_editor = makeWidget<QPlainTextEdit>(parent, prefix + QStringLiteral("inspectorPayload"));
     m_editor->setReadOnly(true);
     m_editor->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -78,13 +89,66 @@ PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& pr
     m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_editor->setMinimumHeight(kRowHeight + 4);
     m_editor->setAccessibleName(tr("Payload"));
-    auto* highlighter = new DiffHighlighter(m_editor->document(), m_base);
+    auto* highlighter = new PayloadHighlighter(m_editor->document(), m_base);
     onWidgetEvents(*m_editor, {QEvent::PaletteChange},
                    [highlighter] { highlighter->rehighlight(); });
     for (QToolButton* button : std::as_const(m_formats)) {
         connect(button, &QToolButton::clicked, this, &PayloadView::showPayload);
     }
     connect(m_copy, &QPushButton::clicked, this, &PayloadView::copyPayload);
+    onWidgetEvents(*m_editor, {QEvent::Resize, QEvent::FontChange}, [this] {
+        QMetaObject::invokeMethod(this, &PayloadView::fitHexToWidth, Qt::QueuedConnection);
+    });
+}
+
+void PayloadView::useCompactLayout() {
+    const QFont small = fontForRole(FontRole::Small);
+    for (QWidget* button : m_toolBar->findChildren<QAbstractButton*>()) {
+        button->setFont(small);
+    }
+    m_copy->setProperty("kind", QStringLiteral("link"));
+    QFont font = fontForRole(FontRole::Mono);
+    font.setPointSizeF(fontForRole(FontRole::Tiny).pointSizeF());
+    m_editor->setFont(font);
+    m_editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_editor->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_editor->document()->setDocumentMargin(kCompactPayloadMargin);
+    connect(m_editor, &QPlainTextEdit::textChanged, this, &PayloadView::fitHeightToText);
+    // Queued, because the editor wraps its text after the event.
+    onWidgetEvents(*m_editor, {QEvent::Resize, QEvent::FontChange}, [this] {
+        QMetaObject::invokeMethod(this, &PayloadView::fitHeightToText, Qt::QueuedConnection);
+    });
+}
+
+void PayloadView::fitHeightToText() {
+    const QTextDocument& text = *m_editor->document();
+    const int limit = kMaxCompactPayloadLines * m_editor->fontMetrics().lineSpacing();
+    // The last block includes the bottom margin.
+    double height = text.documentMargin() + 2;
+    for (QTextBlock block = text.begin(); block.isValid() && height <= limit;
+         block = block.next()) {
+        height += text.documentLayout()->blockBoundingRect(block).height();
+    }
+    m_editor->setVerticalScrollBarPolicy(height > limit ? Qt::ScrollBarAsNeeded
+                                                        : Qt::ScrollBarAlwaysOff);
+    m_editor->setFixedHeight(std::min(qCeil(height), limit));
+}
+
+void PayloadView::fitHexToWidth() {
+    // A byte takes four characters. These are for the offset, the gaps and the margins.
+    constexpr int kExtraChars = 11;
+    const double chars =
+        m_editor->width() / QFontMetricsF(m_editor->font()).horizontalAdvance(u'0');
+    int bytes = 16;
+    while (bytes > 4 && 4 * bytes + kExtraChars > chars) {
+        bytes /= 2;
+    }
+    if (m_bytesPerLine != bytes) {
+        m_bytesPerLine = bytes;
+        if (m_formats[Hex]->isChecked()) {
+            showPayload();
+        }
+    }
 }
 
 void PayloadView::setPayload(const QByteArray& payload, const QString& placeholder,
@@ -116,9 +180,7 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
 QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
     const QByteArray part = bytes.mid(start, kMaxShownChars + 1);
     if (m_formats[Hex]->isChecked()) {
-        const bool isWide = m_editor->width() >=
-                            kWideHexDumpChars * m_editor->fontMetrics().horizontalAdvance(u'0');
-        return formatHexDump(part, isWide ? 16 : 8, start);
+        return formatHexDump(part, m_bytesPerLine, start);
     }
     if (m_formats[Json]->isChecked()) {
         const auto sorted =

@@ -18,9 +18,12 @@ class PayloadView final : public QObject {
     Q_OBJECT
 
 public:
-    /// `action` is placed next to Copy. `prefix` starts the object names of the widgets.
+    /// `action` is placed next to Copy, unless null. `prefix` starts the object names of the
+    /// widgets.
     PayloadView(QWidget* parent, QPushButton* action, const QString& prefix = {});
 
+    /// Makes the controls small, and the editor as high as its text, up to a limit.
+    void useCompactLayout();
     QWidget* toolBar() const { return m_toolBar; }
     QPlainTextEdit* editor() const { return m_editor; }
     /// Shows `payload`, or `placeholder` if it is empty. With `base`, shows the changes from `base`
@@ -36,6 +39,8 @@ private:
     enum Format { Json, Text, Hex };
 
     QString format(const QByteArray& bytes, qsizetype start) const;
+    void fitHexToWidth();
+    void fitHeightToText();
     void showPayload();
     void copyPayload();
 
@@ -43,6 +48,7 @@ private:
     QList<QToolButton*> m_formats;
     QPushButton* m_copy;
     QPlainTextEdit* m_editor;
+    int m_bytesPerLine = 8;
     QByteArray m_payload;
     std::string m_productId;
     std::optional<QByteArray> m_base;

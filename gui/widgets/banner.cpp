@@ -87,7 +87,7 @@ Banner::Banner(const QString& objectName, QWidget* parent) : QFrame(parent) {
                   {glyphCell,
                    {makeColumnLayout(nullptr, {m_body, m_details}, {.spacing = 6}), 1},
                    {m_dismiss, 0, Qt::AlignTop}},
-                  {.margins = {20, 3, 12, 3}, .spacing = 10});
+                  {.margins = {12, 3, 12, 3}, .spacing = 10});
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setDetailsVisible(m_details->isHidden()); });
     connect(m_dismiss, &QToolButton::clicked, this, &QWidget::hide);
@@ -120,6 +120,7 @@ void Banner::setMessage(const Message& message) {
         setVisible(!fullText.isEmpty());
     }
     arrangeButtons();
+    Q_EMIT messageChanged();
 }
 
 void Banner::updateText() {

@@ -54,6 +54,9 @@ public:
     /// Returns true if a single line of `lineWidth` pixels would show the whole message.
     bool fitsOnLine(int lineWidth) const;
 
+Q_SIGNALS:
+    void messageChanged();
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 

@@ -63,26 +63,19 @@ void paintCross(QPainter& painter, const QPointF& center, double size, const QCo
     }
 }
 
-void paintBrokenLink(QPainter& painter, const QPainterPath& path, const BrokenLinkStyle& style) {
+void paintBrokenLink(QPainter& painter, const QLineF& line, const BrokenLinkStyle& style) {
     constexpr double kHeadLength = 10;
     QPen pen(style.color, 1.5);
     pen.setDashPattern({2, 3});
-    painter.strokePath(path, pen);
-    paintCross(painter, path.pointAtPercent(style.crossPosition), style.crossSize, style.color);
+    painter.setPen(pen);
+    painter.drawLine(line);
+    paintCross(painter, line.pointAt(style.crossPosition), style.crossSize, style.color);
     if (style.arrows != BrokenLinkStyle::Arrows::None) {
-        paintArrowhead(painter, path.pointAtPercent(1), path.angleAtPercent(1), kHeadLength,
-                       style.color);
+        paintArrowhead(painter, line.pointAt(1), line.angle(), kHeadLength, style.color);
     }
     if (style.arrows == BrokenLinkStyle::Arrows::Both) {
-        paintArrowhead(painter, path.pointAtPercent(0), path.angleAtPercent(0) + 180, kHeadLength,
-                       style.color);
+        paintArrowhead(painter, line.pointAt(0), line.angle() + 180, kHeadLength, style.color);
     }
-}
-
-void paintBrokenLink(QPainter& painter, const QLineF& line, const BrokenLinkStyle& style) {
-    QPainterPath path(line.p1());
-    path.lineTo(line.p2());
-    paintBrokenLink(painter, path, style);
 }
 
 void paintPacketDot(QPainter& painter, const QPointF& center, double radius, const QColor& color) {

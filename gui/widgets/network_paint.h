@@ -39,7 +39,6 @@ struct BrokenLinkStyle {
     /// From 0 at the start of the link to 1 at its end.
     double crossPosition = 0.5;
 };
-void paintBrokenLink(QPainter& painter, const QPainterPath& path, const BrokenLinkStyle& style);
 void paintBrokenLink(QPainter& painter, const QLineF& line, const BrokenLinkStyle& style);
 
 void paintPacketDot(QPainter& painter, const QPointF& center, double radius, const QColor& color);

@@ -14,6 +14,7 @@
 #include <QScrollArea>
 #include <QSet>
 #include <QShortcut>
+#include <QSplitter>
 #include <QStyle>
 #include <QToolButton>
 #include <utility>
@@ -76,6 +77,11 @@ public:
         }
         if (widget.layout() != nullptr) {
             add(*widget.layout());
+        }
+        // A splitter stacks its children in reverse order.
+        const auto* splitter = qobject_cast<QSplitter*>(&widget);
+        for (int i = 0; splitter != nullptr && i < splitter->count(); ++i) {
+            add(*splitter->widget(i));
         }
         // Children outside the layout, such as overlays, come last.
         for (QWidget* part : widget.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
@@ -295,6 +301,15 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
     return buttons;
 }
 
+QSplitter* makeSplitter(QWidget* parent, const QString& objectName, Qt::Orientation orientation) {
+    auto* splitter = makeWidget<QSplitter>(parent, objectName);
+    splitter->setOrientation(orientation);
+    splitter->setHandleWidth(1);
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    return splitter;
+}
+
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel) {
     auto* frame = makeWidget<QFrame>(parent, objectName);
     frame->setProperty("panel", QLatin1String(panel));
@@ -320,17 +335,6 @@ QVBoxLayout* makeColumnLayout(QWidget* parent, std::initializer_list<LayoutItem>
     auto* layout = new QVBoxLayout(parent);
     fillLayout(*layout, items, metrics);
     return layout;
-}
-
-EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
-                        const QString& iconName) {
-    QFrame* page = makePanel(parent, name + QStringLiteral("EmptyPage"), "surface");
-    QLabel* reason =
-        makeParagraph(page, name + QStringLiteral("Empty"), FontRole::Body, "secondary");
-    QPushButton* button = makeButton(page, buttonName, "primary", iconName);
-    makeColumnLayout(page, {reason, {button, 0, Qt::AlignLeft}, Stretch{}},
-                     {.margins = {20, 20, 20, 20}, .spacing = 12});
-    return {page, reason, button};
 }
 
 QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName) {

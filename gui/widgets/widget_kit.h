@@ -23,6 +23,7 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QScrollArea;
+class QSplitter;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -77,6 +78,8 @@ QList<QToolButton*> makeSegmentButtons(QWidget* parent, const QString& objectNam
 /// Creates a frame whose background and border come from the style sheet.
 QFrame* makePanel(QWidget* parent, const QString& objectName, const char* panel);
 QFrame* makeHairline(QWidget* parent);
+/// Creates a splitter with a hairline handle, whose children cannot collapse or enlarge the window.
+QSplitter* makeSplitter(QWidget* parent, const QString& objectName, Qt::Orientation orientation);
 
 /// Empty layout items: one that takes the spare space, and one of a fixed size.
 struct Stretch {};
@@ -108,15 +111,6 @@ QHBoxLayout* makeRowLayout(QWidget* parent, std::initializer_list<LayoutItem> it
 QVBoxLayout* makeColumnLayout(QWidget* parent, std::initializer_list<LayoutItem> items = {},
                               const LayoutMetrics& metrics = {});
 
-/// Placeholder for a view without content. It consists of an explanation with the object name
-/// `name` + "Empty" and an action button with the object name `buttonName`.
-struct EmptyPage {
-    QWidget* page;
-    QLabel* message;
-    QPushButton* button;
-};
-EmptyPage makeEmptyPage(QWidget* parent, const QString& name, const QString& buttonName,
-                        const QString& iconName);
 /// Creates a label in the view's viewport that explains why the view is empty.
 QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName);
 /// Creates a transparent scroll area that scrolls only vertically and does not accept focus. `body`

@@ -4,13 +4,6 @@
     <context>
         <name>NodesPane</name>
         <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n node</numerusform>
-                <numerusform>%n nodes</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%1 of %n node(s)</source>
             <translation>
                 <numerusform>%1 of %n node</numerusform>
@@ -107,16 +100,6 @@
         </message>
     </context>
     <context>
-        <name>MemberViewsMatrix</name>
-        <message numerus="yes">
-            <source>Group %1: %n node(s)</source>
-            <translation>
-                <numerusform>Group %1: %n node</numerusform>
-                <numerusform>Group %1: %n nodes</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>NodeColumns</name>
         <message numerus="yes">
             <source>and %n more</source>
@@ -143,16 +126,6 @@
             <translation>
                 <numerusform>%1 and %n more</numerusform>
                 <numerusform>%1 and %n more</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
-        <name>ConnectivityPage</name>
-        <message numerus="yes">
-            <source>%1, %n new node(s) not measured</source>
-            <translation>
-                <numerusform>%1, %n new node not measured</numerusform>
-                <numerusform>%1, %n new nodes not measured</numerusform>
             </translation>
         </message>
     </context>

@@ -2063,12 +2063,6 @@
                 <numerusform>{0} 个节点：{1}</numerusform>
             </translation>
         </message>
-        <message numerus="yes">
-            <source>{0} keys installed. The first key is the primary key.</source>
-            <translation>
-                <numerusform>已安装 {0} 个密钥，第一个为主密钥。</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Cannot join: this cluster uses only TCP, like Loki, Mimir, Tempo and Cortex, and its nodes do not accept UDP packets. Use Observe mode.</source>
             <translation>无法加入：该集群与 Loki、Mimir、Tempo 和 Cortex 一样仅使用 TCP，其节点不接收 UDP 数据包。请使用“观察”模式。</translation>
@@ -7410,14 +7404,6 @@
             <translation>本地节点的对端节点只剩下其他 Swimscope 节点。</translation>
         </message>
         <message>
-            <source>The local node has no live peers outside this host. It will rejoin when its cluster responds.</source>
-            <translation>本地节点在本机之外没有存活的对端节点。集群响应后将重新加入。</translation>
-        </message>
-        <message>
-            <source>The local node has no live peers. It will rejoin when its cluster responds.</source>
-            <translation>本地节点没有存活的对端节点。集群响应后将重新加入。</translation>
-        </message>
-        <message>
             <source>No leave message was sent because the local node had no peers.</source>
             <translation>本地节点没有对端节点，因此未发送离开消息。</translation>
         </message>
@@ -7458,10 +7444,6 @@
         <message>
             <source>{0} is dead in the member list of {1}</source>
             <translation>在 {1} 的成员表中，{0} 已失效</translation>
-        </message>
-        <message>
-            <source>{0} has left in the member list of {1}</source>
-            <translation>在 {1} 的成员表中，{0} 已离开</translation>
         </message>
         <message>
             <source>The capture has only the traffic of {0}</source>
@@ -9238,12 +9220,44 @@
             <translation>{0} 发生故障，现被列为已离开</translation>
         </message>
         <message>
-            <source>Sent an equal payload, possibly as a relay</source>
-            <translation>发送了相同的载荷，可能是转发</translation>
+            <source>The node sent or relayed an equal payload</source>
+            <translation>该节点发送或转发了相同的载荷</translation>
         </message>
         <message>
             <source>The seed&apos;s member list has no live peer</source>
-            <translation>种子节点的成员列表中没有存活的对等节点</translation>
+            <translation>种子节点的成员表中没有存活的对等节点</translation>
+        </message>
+        <message>
+            <source>other nodes can join at {0}</source>
+            <translation>其他节点可通过 {0} 加入</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} nodes that appear to have been replaced</source>
+            <translation>
+                <numerusform>{0} 个似乎已被替换的节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} (primary)</source>
+            <translation>{0}（主密钥）</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} keys, with the fingerprints {1}</source>
+            <translation>
+                <numerusform>{0} 个密钥，指纹为 {1}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The local node has no gossip contact outside this host. It will rejoin automatically.</source>
+            <translation>本地节点与本机之外的节点没有 gossip 通信，将自动重新加入。</translation>
+        </message>
+        <message>
+            <source>The local node has no gossip contact with its cluster. It will rejoin automatically.</source>
+            <translation>本地节点与集群没有 gossip 通信，将自动重新加入。</translation>
+        </message>
+        <message>
+            <source>Member views: no peer to poll</source>
+            <translation>成员视图：没有可轮询的对端</translation>
         </message>
     </context>
     <context>
@@ -9360,6 +9374,10 @@
         <message>
             <source>Call</source>
             <translation>调用</translation>
+        </message>
+        <message>
+            <source>Local node</source>
+            <translation>本地节点</translation>
         </message>
     </context>
     <context>
@@ -9556,10 +9574,6 @@
             <translation>仅当本地节点是集群成员时可用</translation>
         </message>
         <message>
-            <source>This page has no table</source>
-            <translation>此页面没有表格</translation>
-        </message>
-        <message>
             <source>&amp;Copy rows</source>
             <translation>复制行(&amp;C)</translation>
         </message>
@@ -9667,10 +9681,6 @@
             <translation>发送</translation>
         </message>
         <message>
-            <source>Send to %1</source>
-            <translation>发送到 %1</translation>
-        </message>
-        <message>
             <source>New message</source>
             <translation>新消息</translation>
         </message>
@@ -9768,16 +9778,8 @@
             <translation>控制台</translation>
         </message>
         <message>
-            <source>Filter, e.g. node:db-1</source>
-            <translation>过滤，例如 node:db-1</translation>
-        </message>
-        <message>
             <source>Events and messages, oldest first</source>
             <translation>事件和消息，最早的在前</translation>
-        </message>
-        <message>
-            <source>Show or hide these rows. Warnings are always shown.</source>
-            <translation>显示或隐藏这些行。警告始终显示。</translation>
         </message>
         <message>
             <source>Nodes</source>
@@ -9815,6 +9817,38 @@
             <source>Show pings, gossip, push/pulls and further evidence for other rows</source>
             <translation>显示 ping、gossip、推拉同步以及其他行的补充证据</translation>
         </message>
+        <message>
+            <source>Filter</source>
+            <translation>过滤</translation>
+        </message>
+        <message>
+            <source>Scroll to the end and follow new rows</source>
+            <translation>滚动到末尾并跟随新行</translation>
+        </message>
+        <message>
+            <source>Select the kinds of rows. Warnings are always shown.</source>
+            <translation>选择要显示的行类型。警告始终显示。</translation>
+        </message>
+        <message>
+            <source>Kinds of rows</source>
+            <translation>行类型</translation>
+        </message>
+        <message>
+            <source>All rows</source>
+            <translation>所有行</translation>
+        </message>
+        <message>
+            <source>Warnings only</source>
+            <translation>仅警告</translation>
+        </message>
+        <message>
+            <source>%1 new ↓</source>
+            <translation>%1 条新记录 ↓</translation>
+        </message>
+        <message>
+            <source>Go to end ↓</source>
+            <translation>转到末尾 ↓</translation>
+        </message>
     </context>
     <context>
         <name>NodeDetailsView</name>
@@ -9823,16 +9857,24 @@
             <translation>节点详情</translation>
         </message>
         <message>
-            <source>‹ Nodes</source>
-            <translation>‹ 节点</translation>
+            <source>%1 as of %2 (connection lost)</source>
+            <translation>%1，截至 %2（连接已丢失）</translation>
         </message>
         <message>
-            <source>Show the node table (Esc)</source>
-            <translation>显示节点表（Esc）</translation>
+            <source>%1, local node</source>
+            <translation>%1，本地节点</translation>
         </message>
         <message>
-            <source>Select a node to see its details.</source>
-            <translation>选择一个节点以查看详情。</translation>
+            <source>%1, no longer listed by any node</source>
+            <translation>%1，已不在任何节点的成员列表中</translation>
+        </message>
+        <message>
+            <source>%1, %2 of %3 nodes agree</source>
+            <translation>%1，%3 个节点中有 %2 个一致</translation>
+        </message>
+        <message>
+            <source>The node is not listed at this time.</source>
+            <translation>此时的列表中没有该节点。</translation>
         </message>
     </context>
     <context>
@@ -9913,10 +9955,6 @@
             <translation>列</translation>
         </message>
         <message>
-            <source>At least one column must be visible</source>
-            <translation>至少需要显示一列</translation>
-        </message>
-        <message>
             <source>Cluster nodes</source>
             <translation>集群节点</translation>
         </message>
@@ -9925,31 +9963,17 @@
             <translation>每行一个节点，异常节点排在前面</translation>
         </message>
         <message>
-            <source>Tag columns</source>
-            <translation>标签列</translation>
+            <source>Reset columns</source>
+            <translation>重置列</translation>
         </message>
     </context>
     <context>
         <name>NodesPane</name>
         <message numerus="yes">
-            <source>%n node(s)</source>
-            <translation>
-                <numerusform>%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>%1 of %n node(s)</source>
             <translation>
                 <numerusform>显示 %1 / %n 个节点</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Not alive (%1)</source>
-            <translation>非存活（%1）</translation>
-        </message>
-        <message>
-            <source>Suspect (%1)</source>
-            <translation>可疑（%1）</translation>
         </message>
         <message>
             <source>No nodes yet. Waiting for a response from the cluster.</source>
@@ -9966,10 +9990,6 @@
             <translation>节点</translation>
         </message>
         <message>
-            <source>Filter, e.g. state:suspect</source>
-            <translation>过滤，例如 state:suspect</translation>
-        </message>
-        <message>
             <source>Examples: state:disputed  name~web  tag.role:db  rtt&gt;50  loss&gt;=1  inc&gt;3  flaps&gt;2
 agree:partial or agree&lt;100 matches nodes whose reported states differ (agreement in percent)
 suspectedby:web-1 matches nodes suspected or declared dead by web-1
@@ -9980,14 +10000,6 @@ agree:partial 或 agree&lt;100 匹配各方报告的状态不一致的节点（�
 suspectedby:web-1 匹配被 web-1 怀疑或判定失效的节点
 lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、m、h、d）
 运算符：空格（与）、|（或）、!（非），括号用于分组</translation>
-        </message>
-        <message>
-            <source>Show only nodes that are not alive</source>
-            <translation>只显示非存活的节点</translation>
-        </message>
-        <message>
-            <source>Show only suspect nodes</source>
-            <translation>只显示可疑节点</translation>
         </message>
         <message>
             <source>Columns</source>
@@ -10002,12 +10014,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>没有可显示的行</translation>
         </message>
         <message>
-            <source>Disputed or not alive (%1)</source>
-            <translation>有争议或非存活（%1）</translation>
-        </message>
-        <message>
             <source>No nodes were found in the capture.</source>
             <translation>抓包中未发现节点。</translation>
+        </message>
+        <message>
+            <source>Filter</source>
+            <translation>过滤</translation>
         </message>
     </context>
     <context>
@@ -10086,21 +10098,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
     </context>
     <context>
-        <name>SelectionSummary</name>
-        <message>
-            <source>Selected node</source>
-            <translation>所选节点</translation>
-        </message>
-        <message>
-            <source>Details (F9)</source>
-            <translation>详情（F9）</translation>
-        </message>
-        <message>
-            <source>Show node details</source>
-            <translation>显示节点详情</translation>
-        </message>
-    </context>
-    <context>
         <name>SessionPages</name>
         <message>
             <source>Pages</source>
@@ -10134,10 +10131,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
     </context>
     <context>
         <name>StatusLine</name>
-        <message>
-            <source>No live peers</source>
-            <translation>没有存活的对端</translation>
-        </message>
         <message>
             <source>Not connected</source>
             <translation>未连接</translation>
@@ -10267,10 +10260,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%2 个节点中有 %1 个已列出本地节点</translation>
         </message>
         <message>
-            <source>Local health OK</source>
-            <translation>本地健康状况正常</translation>
-        </message>
-        <message>
             <source>The health score of the local node rises above 0 when its probes are acknowledged late or not at all.</source>
             <translation>本地节点的探测应答迟到或缺失时，其本地健康系数会升至 0 以上。</translation>
         </message>
@@ -10352,45 +10341,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>d MMM yyyy</source>
             <comment>QDate format</comment>
             <translation>yyyy年M月d日</translation>
-        </message>
-    </context>
-    <context>
-        <name>SideBar</name>
-        <message>
-            <source>Pages</source>
-            <translation>页面</translation>
-        </message>
-        <message>
-            <source>Cluster</source>
-            <translation>集群</translation>
-        </message>
-        <message>
-            <source>Member views</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>Connectivity</source>
-            <translation>连通性</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Timeline</source>
-            <translation>时间线</translation>
-        </message>
-        <message>
-            <source>Packets</source>
-            <translation>数据包</translation>
-        </message>
-        <message>
-            <source>Application state</source>
-            <translation>应用状态</translation>
-        </message>
-        <message>
-            <source>Learn SWIM</source>
-            <translation>学习 SWIM</translation>
         </message>
     </context>
     <context>
@@ -10614,229 +10564,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>%1，%2（经推拉同步）</translation>
         </message>
         <message>
-            <source>%1/%2 responding</source>
-            <translation>%1/%2 有响应</translation>
-        </message>
-        <message>
-            <source>%1 · polling…</source>
-            <translation>%1 · 正在轮询…</translation>
-        </message>
-        <message>
-            <source>%1m</source>
-            <translation>%1分</translation>
-        </message>
-        <message>
-            <source>%1h</source>
-            <translation>%1时</translation>
-        </message>
-        <message>
             <source>This member view is from %1 and does not count toward the verdict.</source>
             <translation>此成员视图获取于 %1，不计入判定。</translation>
         </message>
         <message>
-            <source>%1 · polled in %2</source>
-            <translation>%1 · 轮询用时 %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>CellDetailsPanel</name>
-        <message>
-            <source>%1, %2 ago</source>
-            <translation>%1，%2前</translation>
-        </message>
-        <message>
-            <source>%1 (self-reported)</source>
-            <translation>%1（自身报告）</translation>
-        </message>
-        <message>
-            <source>%2 as reported by %1</source>
-            <translation>%1 报告的 %2</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>始于</translation>
-        </message>
-        <message>
-            <source>Last response</source>
-            <translation>最近响应</translation>
-        </message>
-        <message>
-            <source>Self-reported</source>
-            <translation>自身报告</translation>
-        </message>
-        <message>
-            <source>First report</source>
-            <translation>首次报告</translation>
-        </message>
-        <message>
-            <source>Suspected by</source>
-            <translation>怀疑方</translation>
-        </message>
-        <message>
-            <source>Agreement</source>
-            <translation>一致度</translation>
-        </message>
-        <message>
-            <source>%1 of %2</source>
-            <translation>%1/%2</translation>
-        </message>
-        <message>
-            <source>Partial</source>
-            <translation>不完整</translation>
-        </message>
-        <message>
-            <source>Cell details</source>
-            <translation>单元格详情</translation>
-        </message>
-        <message>
-            <source>Details</source>
-            <translation>详情</translation>
-        </message>
-        <message>
-            <source>Select a cell for details.</source>
-            <translation>选择单元格以查看详情。</translation>
-        </message>
-        <message>
-            <source>Show node</source>
-            <translation>显示节点</translation>
-        </message>
-        <message>
-            <source>Show the node on the Cluster page</source>
-            <translation>在“集群”页面中显示该节点</translation>
-        </message>
-        <message>
-            <source>Legend</source>
-            <translation>图例</translation>
-        </message>
-        <message>
-            <source>alive</source>
-            <translation>存活</translation>
-        </message>
-        <message>
-            <source>not listed</source>
-            <translation>未列出</translation>
-        </message>
-        <message>
-            <source>missing from a partial response (*)</source>
-            <translation>未包含在不完整的响应中（*）</translation>
-        </message>
-        <message>
-            <source>changed since the previous response</source>
-            <translation>自上次响应以来有变化</translation>
-        </message>
-        <message>
-            <source>partition group</source>
-            <translation>分区中的一组节点</translation>
-        </message>
-        <message>
-            <source>a node&apos;s entry for itself</source>
-            <translation>节点自身的条目</translation>
-        </message>
-        <message>
-            <source>The number in a cell is the incarnation, which a node increases to refute a suspicion or to update its metadata. The verdict “alive 4/7” means that 4 of 7 member lists agree. Data age is the time since a member list was fetched.</source>
-            <translation>单元格中的数字是 incarnation，节点在反驳怀疑或更新元数据时将其递增。判定“存活 4/7”表示 7 份成员表中有 4 份一致。“数据距今”是获取该成员表后经过的时间。</translation>
-        </message>
-    </context>
-    <context>
-        <name>MemberViewsMatrix</name>
-        <message>
-            <source>%2 as reported by %1: %3</source>
-            <translation>%1 报告的 %2：%3</translation>
-        </message>
-        <message>
-            <source>Changed since the previous response</source>
-            <translation>自上次响应以来有变化</translation>
-        </message>
-        <message>
-            <source>Partial response: %1</source>
-            <translation>响应不完整：%1</translation>
-        </message>
-        <message>
-            <source>%1 %2/%3</source>
-            <comment>verdict, agreeing observers, total observers</comment>
-            <translation>%1 %2/%3</translation>
-        </message>
-        <message numerus="yes">
-            <source>Group %1: %n node(s)</source>
-            <translation>
-                <numerusform>第 %1 组：%n 个节点</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Verdict</source>
-            <translation>判定</translation>
-        </message>
-        <message>
-            <source>Data age (s)</source>
-            <translation>数据距今（秒）</translation>
-        </message>
-        <message>
-            <source>history</source>
-            <comment>source of a node&apos;s state</comment>
-            <translation>历史记录</translation>
-        </message>
-        <message>
-            <source>Node</source>
-            <translation>节点</translation>
-        </message>
-        <message>
-            <source>Reported by</source>
-            <translation>报告方</translation>
-        </message>
-    </context>
-    <context>
-        <name>MemberViewsPage</name>
-        <message>
-            <source>Member views</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>Member views (rows are nodes, columns are observers)</source>
-            <translation>成员视图（行为节点，列为观察者）</translation>
-        </message>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>Incarnation</source>
-            <translation>Incarnation</translation>
-        </message>
-        <message>
-            <source>Metadata</source>
-            <translation>元数据</translation>
-        </message>
-        <message>
-            <source>Cell content: %1</source>
-            <translation>单元格内容：%1</translation>
-        </message>
-        <message>
-            <source>Disagreements only</source>
-            <translation>仅显示分歧</translation>
-        </message>
-        <message>
-            <source>Refresh</source>
-            <translation>刷新</translation>
-        </message>
-        <message>
-            <source>Poll all nodes again</source>
-            <translation>重新轮询所有节点</translation>
-        </message>
-        <message>
-            <source>Polling is not available in this session.</source>
-            <translation>当前会话无法轮询。</translation>
-        </message>
-        <message>
-            <source>Poll all nodes</source>
-            <translation>轮询所有节点</translation>
-        </message>
-        <message>
-            <source>No nodes have responded yet. This page compares the member lists of all nodes.</source>
-            <translation>尚无节点响应。此页面用于比较所有节点的成员表。</translation>
-        </message>
-        <message>
-            <source>This page compares the member lists of all nodes. Connect in Observe mode to fetch them. In Join mode, only the local node&apos;s member list is available.</source>
-            <translation>此页面用于比较所有节点的成员表。请以观察模式连接来获取这些成员表。加入模式下只有本地节点的成员表。</translation>
+            <source>The response was incomplete, so the member list may still contain this node.</source>
+            <translation>响应不完整，成员表中仍可能包含此节点。</translation>
         </message>
     </context>
     <context>
@@ -10854,255 +10587,48 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>信息</translation>
         </message>
         <message>
-            <source>%1 · Resolved · Began %2 · Ended %3</source>
-            <translation>%1 · 已解决 · 开始于 %2 · 结束于 %3</translation>
+            <source>Severity</source>
+            <translation>严重程度</translation>
         </message>
         <message>
-            <source>%1 · Acknowledged · Began %2</source>
-            <translation>%1 · 已知 · 开始于 %2</translation>
+            <source>Incident</source>
+            <translation>故障</translation>
         </message>
         <message>
-            <source>%1 · Active · Began %2</source>
-            <translation>%1 · 未解决 · 开始于 %2</translation>
+            <source>Began</source>
+            <translation>开始</translation>
         </message>
         <message>
-            <source>%1 · No longer checked · Began %2</source>
-            <translation>%1 · 不再检查 · 开始于 %2</translation>
+            <source>Ended</source>
+            <translation>结束</translation>
         </message>
         <message>
-            <source>Last period: %1</source>
-            <translation>最近一次：%1</translation>
+            <source>Duration</source>
+            <translation>持续时间</translation>
         </message>
-    </context>
-    <context>
-        <name>FindingsPage</name>
+        <message>
+            <source>No longer checked</source>
+            <translation>不再检查</translation>
+        </message>
         <message>
             <source>Resolved</source>
             <translation>已解决</translation>
         </message>
         <message>
-            <source>Updated %1 ago</source>
-            <translation>%1前更新</translation>
+            <source>Detected after the displayed time</source>
+            <translation>在所显示的时刻之后发现</translation>
         </message>
         <message>
-            <source>All</source>
-            <translation>全部</translation>
+            <source>Acknowledged</source>
+            <translation>已标为已知</translation>
         </message>
         <message>
-            <source>Active (%1)</source>
-            <translation>未解决（%1）</translation>
+            <source>Active</source>
+            <translation>持续中</translation>
         </message>
         <message>
-            <source>Resolved (%1)</source>
-            <translation>已解决（%1）</translation>
-        </message>
-        <message>
-            <source>Findings will appear here once nodes start responding.</source>
-            <translation>收到节点响应后，诊断将显示在此处。</translation>
-        </message>
-        <message>
-            <source>No issues detected.</source>
-            <translation>未发现问题。</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Checks</source>
-            <translation>检查项</translation>
-        </message>
-        <message>
-            <source>No issues detected so far.</source>
-            <translation>目前未发现问题。</translation>
-        </message>
-        <message>
-            <source>No findings yet, but at least one node is suspect.</source>
-            <translation>暂无诊断结果，但至少有一个节点处于可疑状态。</translation>
-        </message>
-        <message>
-            <source>Incidents, most severe first</source>
-            <translation>故障，按严重程度排序</translation>
-        </message>
-        <message>
-            <source>No resolved incidents in this time range.</source>
-            <translation>此时间范围内没有已解决的故障。</translation>
-        </message>
-    </context>
-    <context>
-        <name>ConnectivityMatrix</name>
-        <message>
-            <source>not measured</source>
-            <translation>未测量</translation>
-        </message>
-        <message>
-            <source>no response from the source node</source>
-            <translation>源节点无响应</translation>
-        </message>
-        <message>
-            <source>unreachable</source>
-            <translation>不可达</translation>
-        </message>
-        <message>
-            <source>reachable</source>
-            <translation>可达</translation>
-        </message>
-        <message>
-            <source>reachable (RTT %1)</source>
-            <translation>可达（RTT %1）</translation>
-        </message>
-        <message>
-            <source>%1, measured before one of the nodes went down</source>
-            <translation>%1，测量于其中一个节点下线之前</translation>
-        </message>
-        <message>
-            <source>%1 to %2: %3</source>
-            <translation>%1 到 %2：%3</translation>
-        </message>
-        <message>
-            <source>no response</source>
-            <translation>无响应</translation>
-        </message>
-        <message>
-            <source>Target</source>
-            <translation>目标节点</translation>
-        </message>
-        <message>
-            <source>Probed by</source>
-            <translation>探测方</translation>
-        </message>
-        <message>
-            <source>not measured since the last outage</source>
-            <translation>上次中断后未再测量</translation>
-        </message>
-    </context>
-    <context>
-        <name>ConnectivityPage</name>
-        <message>
-            <source>A measurement is in progress.</source>
-            <translation>正在测量。</translation>
-        </message>
-        <message>
-            <source>Failed probes</source>
-            <translation>失败的探测</translation>
-        </message>
-        <message>
-            <source>Failed probes (%1)</source>
-            <translation>失败的探测（%1）</translation>
-        </message>
-        <message>
-            <source>Measuring connectivity between all nodes…</source>
-            <translation>正在测量所有节点之间的连通性…</translation>
-        </message>
-        <message>
-            <source>Connectivity has not been measured yet. Swimscope uses indirect probes to have each node ping every other node. Measuring does not change cluster membership.</source>
-            <translation>尚未测量连通性。Swimscope 通过间接探测让每个节点 ping 其他所有节点。测量不会改变集群的成员关系。</translation>
-        </message>
-        <message>
-            <source>%1 of %2 pairs</source>
-            <translation>%1/%2 个节点对</translation>
-        </message>
-        <message>
-            <source>Measuring: %1</source>
-            <translation>正在测量：%1</translation>
-        </message>
-        <message>
-            <source>%1 (%2 could not be measured)</source>
-            <translation>%1（%2 对无法测量）</translation>
-        </message>
-        <message numerus="yes">
-            <source>%1, %n new node(s) not measured</source>
-            <translation>
-                <numerusform>%1，%n 个新节点未测量</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Select a cell for details.</source>
-            <translation>选择单元格以查看详情。</translation>
-        </message>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 到 %2</translation>
-        </message>
-        <message>
-            <source>Status: %1</source>
-            <translation>状态：%1</translation>
-        </message>
-        <message>
-            <source>Forward</source>
-            <translation>正向</translation>
-        </message>
-        <message>
-            <source>Reverse</source>
-            <translation>反向</translation>
-        </message>
-        <message>
-            <source>Measured</source>
-            <translation>测量时间</translation>
-        </message>
-        <message>
-            <source>%1 ago, via indirect probe</source>
-            <translation>%1前，通过间接探测</translation>
-        </message>
-        <message>
-            <source>Probe timeout</source>
-            <translation>探测超时</translation>
-        </message>
-        <message>
-            <source>UDP packets</source>
-            <translation>UDP 数据包</translation>
-        </message>
-        <message>
-            <source>delivered</source>
-            <translation>可送达</translation>
-        </message>
-        <message>
-            <source>not delivered</source>
-            <translation>无法送达</translation>
-        </message>
-        <message>
-            <source>Connectivity</source>
-            <translation>连通性</translation>
-        </message>
-        <message>
-            <source>Measure</source>
-            <translation>测量</translation>
-        </message>
-        <message>
-            <source>Measure connectivity between all nodes</source>
-            <translation>测量所有节点之间的连通性</translation>
-        </message>
-        <message>
-            <source>Measure connectivity</source>
-            <translation>测量连通性</translation>
-        </message>
-        <message>
-            <source>RTT (ms)</source>
-            <translation>RTT（毫秒）</translation>
-        </message>
-        <message>
-            <source>unreachable</source>
-            <translation>不可达</translation>
-        </message>
-        <message>
-            <source>no response</source>
-            <translation>无响应</translation>
-        </message>
-        <message>
-            <source>not measured</source>
-            <translation>未测量</translation>
-        </message>
-        <message>
-            <source>Connectivity matrix (rows are targets, columns are sources)</source>
-            <translation>连通性矩阵（行是目标节点，列是源节点）</translation>
-        </message>
-        <message>
-            <source>Measured with indirect probes.</source>
-            <translation>通过间接探测测量。</translation>
-        </message>
-        <message>
-            <source>Links between the partition groups may be missing here. Swimscope skips a pair unless a member list has both nodes alive, because a probe could merge separate clusters.</source>
-            <translation>此处可能缺少分区各组之间的链路。只有某个成员表将两个节点都列为存活时，Swimscope 才会探测这对节点，因为探测可能合并相互独立的集群。</translation>
+            <source>%1 findings</source>
+            <translation>%1 条诊断</translation>
         </message>
     </context>
     <context>
@@ -11182,28 +10708,24 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             </translation>
         </message>
         <message>
-            <source>All nodes agree</source>
-            <translation>所有节点一致</translation>
-        </message>
-        <message>
             <source>Reported state</source>
             <translation>报告的状态</translation>
-        </message>
-        <message>
-            <source>Member views</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>Show this node on the Member views page</source>
-            <translation>在“成员视图”页面中显示此节点</translation>
         </message>
         <message>
             <source>State reported by each node</source>
             <translation>各节点报告的状态</translation>
         </message>
         <message>
-            <source>Click a row to show that entry on the Member views page</source>
-            <translation>点击一行可在“成员视图”页面中显示</translation>
+            <source>Compare</source>
+            <translation>比较</translation>
+        </message>
+        <message>
+            <source>Show this node on the Compare tab</source>
+            <translation>在“比较”标签页中显示此节点</translation>
+        </message>
+        <message>
+            <source>Click a row to show that entry on the Compare tab</source>
+            <translation>单击一行可在“比较”标签页中显示该条目</translation>
         </message>
     </context>
     <context>
@@ -11583,14 +11105,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>无法重新检查：Swimscope 当前未轮询集群</translation>
         </message>
         <message>
-            <source>Measure connectivity between all nodes again</source>
-            <translation>重新测量所有节点之间的连通性</translation>
-        </message>
-        <message>
-            <source>Poll all nodes again</source>
-            <translation>重新轮询所有节点</translation>
-        </message>
-        <message>
             <source>Evidence</source>
             <translation>证据</translation>
         </message>
@@ -11615,29 +11129,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>可能的原因</translation>
         </message>
         <message>
-            <source>Show the cluster at that time</source>
-            <translation>显示当时的集群状态</translation>
-        </message>
-        <message>
-            <source>%1 (%2)</source>
-            <comment>period and duration</comment>
-            <translation>%1（%2）</translation>
-        </message>
-        <message>
             <source>Show nodes</source>
             <translation>显示节点</translation>
         </message>
         <message>
-            <source>Select the affected nodes on the Cluster page</source>
-            <translation>在集群页面中选中受影响的节点</translation>
-        </message>
-        <message>
             <source>ID %1</source>
             <translation>ID %1</translation>
-        </message>
-        <message>
-            <source>[Resolved] %1</source>
-            <translation>[已解决] %1</translation>
         </message>
         <message>
             <source>Findings of this incident</source>
@@ -11648,20 +11145,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>告警使用故障的 ID，即其第一项诊断的 ID</translation>
         </message>
         <message>
-            <source>Show all evidence</source>
-            <translation>显示全部证据</translation>
-        </message>
-        <message>
-            <source>Copy the incident as text</source>
-            <translation>以文本形式复制此故障</translation>
-        </message>
-        <message>
             <source>ID %1 · Incident %2</source>
             <translation>ID %1 · 故障 %2</translation>
-        </message>
-        <message>
-            <source>%1 · Began %2</source>
-            <translation>%1 · 开始于 %2</translation>
         </message>
         <message>
             <source>Finding %1 of %2</source>
@@ -11671,25 +11156,45 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Evidence at the time</source>
             <translation>当时的证据</translation>
         </message>
+        <message>
+            <source>Finding details</source>
+            <translation>诊断详情</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Show the cluster at the time of detection</source>
+            <translation>显示发现问题时的集群</translation>
+        </message>
+        <message>
+            <source>More actions</source>
+            <translation>更多操作</translation>
+        </message>
+        <message>
+            <source>Began</source>
+            <translation>开始</translation>
+        </message>
+        <message>
+            <source>Detected</source>
+            <translation>发现</translation>
+        </message>
+        <message>
+            <source>Ended</source>
+            <translation>结束</translation>
+        </message>
+        <message>
+            <source>Duration</source>
+            <translation>持续时间</translation>
+        </message>
+        <message>
+            <source>Show the cluster at %1</source>
+            <translation>显示 %1 时的集群</translation>
+        </message>
     </context>
     <context>
         <name>HeadlineBar</name>
-        <message>
-            <source>Member views</source>
-            <translation>成员视图</translation>
-        </message>
-        <message>
-            <source>Connectivity</source>
-            <translation>连通性</translation>
-        </message>
-        <message>
-            <source>Findings</source>
-            <translation>诊断</translation>
-        </message>
-        <message>
-            <source>Nodes</source>
-            <translation>节点</translation>
-        </message>
         <message>
             <source>%1: %2</source>
             <comment>severity, headline</comment>
@@ -11700,12 +11205,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>暂无集群数据</translation>
         </message>
         <message>
-            <source>Open the %1 page</source>
-            <translation>打开“%1”页面</translation>
+            <source>Show the details in the inspector</source>
+            <translation>在检查器中显示详情</translation>
         </message>
         <message>
-            <source>Checks</source>
-            <translation>检查项</translation>
+            <source>Show</source>
+            <translation>显示</translation>
         </message>
     </context>
     <context>
@@ -11917,10 +11422,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>连接集群后才能发送消息。</translation>
         </message>
         <message>
-            <source>There are no other live nodes to send to.</source>
-            <translation>没有其他存活节点可接收消息。</translation>
-        </message>
-        <message>
             <source>Sending is off while viewing the past.</source>
             <translation>查看过去的状态时无法发送。</translation>
         </message>
@@ -11948,6 +11449,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Join the cluster to send a broadcast.</source>
             <translation>加入集群后才能发送广播。</translation>
         </message>
+        <message>
+            <source>Sending needs a connected peer.</source>
+            <translation>发送消息需要已连接的对端。</translation>
+        </message>
     </context>
     <context>
         <name>WindowWidgets</name>
@@ -11959,17 +11464,9 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Connection status</source>
             <translation>连接状态</translation>
         </message>
-        <message>
-            <source>Navigation</source>
-            <translation>导航</translation>
-        </message>
     </context>
     <context>
         <name>NodeColumns</name>
-        <message>
-            <source>no response</source>
-            <translation>无响应</translation>
-        </message>
         <message>
             <source>No RTT samples yet</source>
             <translation>尚无往返时延样本</translation>
@@ -12113,10 +11610,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>incarnation 编号，节点反驳怀疑或更新元数据时递增</translation>
         </message>
         <message>
-            <source>Tags</source>
-            <translation>标签</translation>
-        </message>
-        <message>
             <source>Tags, or raw metadata if the node has no tags</source>
             <translation>标签；节点没有标签时显示原始元数据</translation>
         </message>
@@ -12155,6 +11648,22 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 (old)</source>
             <comment>round-trip time</comment>
             <translation>%1（旧值）</translation>
+        </message>
+        <message>
+            <source>Trend</source>
+            <translation>趋势</translation>
+        </message>
+        <message>
+            <source>Recent round-trip times</source>
+            <translation>最近的往返时延</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Local node</source>
+            <translation>本地节点</translation>
         </message>
     </context>
     <context>
@@ -12589,14 +12098,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1，%2</translation>
         </message>
         <message>
-            <source>Protocol %3 (supports %1–%2), delegate %6 (supports %4–%5)</source>
-            <translation>协议 %3（支持 %1–%2），delegate %6（支持 %4–%5）</translation>
-        </message>
-        <message>
-            <source>Node details</source>
-            <translation>节点详情</translation>
-        </message>
-        <message>
             <source>Metadata</source>
             <translation>元数据</translation>
         </message>
@@ -12613,20 +12114,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>怀疑方</translation>
         </message>
         <message>
-            <source>Undecoded application state</source>
-            <translation>未解码的应用状态</translation>
-        </message>
-        <message>
-            <source>Versions</source>
-            <translation>版本</translation>
-        </message>
-        <message>
             <source>Serf network coordinate</source>
             <translation>Serf 网络坐标</translation>
-        </message>
-        <message>
-            <source>Ack payload (%1)</source>
-            <translation>应答载荷（%1）</translation>
         </message>
         <message>
             <source>Application state</source>
@@ -12635,6 +12124,46 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Pod</source>
             <translation>Pod</translation>
+        </message>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Address</source>
+            <translation>地址</translation>
+        </message>
+        <message>
+            <source>Incarnation</source>
+            <translation>Incarnation</translation>
+        </message>
+        <message>
+            <source>%1 (supports %2–%3)</source>
+            <translation>%1（支持 %2–%3）</translation>
+        </message>
+        <message>
+            <source>Protocol</source>
+            <translation>协议</translation>
+        </message>
+        <message>
+            <source>Delegate</source>
+            <translation>Delegate</translation>
+        </message>
+        <message>
+            <source>Ack payload</source>
+            <translation>应答载荷</translation>
+        </message>
+        <message>
+            <source>Undecoded state</source>
+            <translation>未解码的状态</translation>
+        </message>
+        <message>
+            <source>was %1</source>
+            <translation>原为 %1</translation>
+        </message>
+        <message>
+            <source>most nodes: %1</source>
+            <translation>多数节点：%1</translation>
         </message>
     </context>
     <context>
@@ -12749,10 +12278,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无样本</translation>
         </message>
         <message>
-            <source>%1  loss %2%</source>
-            <translation>%1  丢包率 %2%</translation>
-        </message>
-        <message>
             <source>RTT</source>
             <translation>往返时延</translation>
         </message>
@@ -12769,8 +12294,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无响应</translation>
         </message>
         <message>
-            <source>median %1  peak %2</source>
-            <translation>中位数 %1  峰值 %2</translation>
+            <source>median %1, peak %2</source>
+            <translation>中位数 %1，峰值 %2</translation>
+        </message>
+        <message>
+            <source>%1, loss %2%</source>
+            <translation>%1，丢包率 %2%</translation>
         </message>
     </context>
     <context>
@@ -12860,39 +12389,15 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>NodeReportView</name>
-        <message>
-            <source>State</source>
-            <translation>状态</translation>
-        </message>
-        <message>
-            <source>address unknown</source>
-            <translation>地址未知</translation>
-        </message>
-        <message>
-            <source>incarnation %1</source>
-            <translation>Incarnation %1</translation>
-        </message>
-        <message>
-            <source>local node</source>
-            <translation>本地节点</translation>
-        </message>
-        <message>
-            <source>%1 of %2 nodes agree</source>
-            <translation>%1/%2 个节点一致</translation>
-        </message>
-        <message>
-            <source>no longer listed by any node</source>
-            <translation>已不在任何节点的成员表中</translation>
-        </message>
-        <message>
-            <source>as of %1 (connection lost)</source>
-            <translation>截至 %1（连接已中断）</translation>
-        </message>
         <message numerus="yes">
             <source>%n suspicion(s)</source>
             <translation>
                 <numerusform>%n 次怀疑</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>State history</source>
+            <translation>状态历史</translation>
         </message>
     </context>
     <context>
@@ -12972,37 +12477,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cannot read %1: %2</source>
             <translation>无法读取 %1：%2</translation>
-        </message>
-    </context>
-    <context>
-        <name>ChecksPanel</name>
-        <message>
-            <source>Checked</source>
-            <translation>已检查</translation>
-        </message>
-        <message>
-            <source>Partial</source>
-            <translation>部分检查</translation>
-        </message>
-        <message>
-            <source>Pending</source>
-            <translation>待完成</translation>
-        </message>
-        <message>
-            <source>Not checked</source>
-            <translation>未检查</translation>
-        </message>
-        <message>
-            <source>Checks</source>
-            <translation>检查项</translation>
-        </message>
-        <message>
-            <source>Gossip pools</source>
-            <translation>Gossip 池</translation>
-        </message>
-        <message>
-            <source>Failed</source>
-            <translation>失败</translation>
         </message>
     </context>
     <context>
@@ -13306,106 +12780,33 @@ Samples: %4 (latest %5 ago)</source>
             <source>A service monitors this cluster. This window is read-only and sends no traffic to the cluster.</source>
             <translation>此集群由服务监控。此窗口为只读，不向集群发送任何流量。</translation>
         </message>
-    </context>
-    <context>
-        <name>RecipientTableModel</name>
         <message>
-            <source>Node</source>
-            <translation>节点</translation>
+            <source>Learn SWIM</source>
+            <translation>学习 SWIM</translation>
         </message>
         <message>
-            <source>Status</source>
-            <translation>状态</translation>
+            <source>Pages</source>
+            <translation>页面</translation>
         </message>
         <message>
-            <source>Time</source>
-            <translation>耗时</translation>
+            <source>Cluster</source>
+            <translation>集群</translation>
         </message>
         <message>
-            <source>Evidence</source>
-            <translation>证据</translation>
+            <source>Timeline</source>
+            <translation>时间线</translation>
         </message>
         <message>
-            <source>%1: %2</source>
-            <translation>%1：%2</translation>
-        </message>
-    </context>
-    <context>
-        <name>TransmissionTableModel</name>
-        <message>
-            <source>Time</source>
-            <translation>时间</translation>
+            <source>Compare</source>
+            <translation>比较</translation>
         </message>
         <message>
-            <source>From</source>
-            <translation>发送方</translation>
-        </message>
-        <message>
-            <source>To</source>
-            <translation>接收方</translation>
-        </message>
-        <message>
-            <source>Copy</source>
-            <translation>副本</translation>
-        </message>
-        <message>
-            <source>None seen</source>
-            <translation>未见副本</translation>
-        </message>
-        <message>
-            <source>First</source>
-            <translation>首个</translation>
-        </message>
-        <message>
-            <source>Duplicate</source>
-            <translation>重复</translation>
-        </message>
-        <message>
-            <source>+%1 ms</source>
-            <translation>+%1 ms</translation>
-        </message>
-    </context>
-    <context>
-        <name>SenderTableModel</name>
-        <message>
-            <source>Sender</source>
-            <translation>发送方</translation>
-        </message>
-        <message>
-            <source>After first copy</source>
-            <translation>距首个副本</translation>
-        </message>
-        <message>
-            <source>Copies</source>
-            <translation>副本数</translation>
+            <source>Packets</source>
+            <translation>数据包</translation>
         </message>
     </context>
     <context>
         <name>MessageInspector</name>
-        <message>
-            <source>No copy seen to %1 nodes; see the end of Transmissions.</source>
-            <translation>有 %1 个节点未见副本，详见“传输记录”末尾。</translation>
-        </message>
-        <message>
-            <source>No copy seen to %1.</source>
-            <translation>未见发往 %1 的副本。</translation>
-        </message>
-        <message>
-            <source>%1.</source>
-            <translation>%1。</translation>
-        </message>
-        <message>
-            <source>Transmissions</source>
-            <translation>传输记录</translation>
-        </message>
-        <message>
-            <source>First seen from %1</source>
-            <translation>最早见于 %1</translation>
-        </message>
-        <message>
-            <source>Close message details</source>
-            <translation>关闭消息详情</translation>
-        </message>
         <message>
             <source>Message details</source>
             <translation>消息详情</translation>
@@ -13413,14 +12814,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Edit as new</source>
             <translation>编辑为新消息</translation>
-        </message>
-        <message>
-            <source>Result per node</source>
-            <translation>各节点的结果</translation>
-        </message>
-        <message>
-            <source>Only direct messages can be replied to</source>
-            <translation>只能回复直接发送的消息</translation>
         </message>
         <message>
             <source>The source address does not identify one node</source>
@@ -13433,10 +12826,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>UDP from %1</source>
             <translation>UDP，来自 %1</translation>
-        </message>
-        <message>
-            <source>Nodes that sent copies</source>
-            <translation>发送了副本的节点</translation>
         </message>
         <message>
             <source>Show packets</source>
@@ -13455,14 +12844,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>Swimscope 信封</translation>
         </message>
         <message>
-            <source>The payload is empty.</source>
-            <translation>载荷为空。</translation>
-        </message>
-        <message>
-            <source>The payload was not recorded. Only its size is known.</source>
-            <translation>载荷未录制，仅知道其大小。</translation>
-        </message>
-        <message>
             <source>Resend</source>
             <translation>重新发送</translation>
         </message>
@@ -13475,20 +12856,48 @@ Samples: %4 (latest %5 ago)</source>
             <translation>无法获取完整的载荷</translation>
         </message>
         <message>
-            <source>Recipients</source>
-            <translation>接收方</translation>
-        </message>
-        <message>
             <source>Payload</source>
             <translation>载荷</translation>
         </message>
         <message>
-            <source>Senders</source>
-            <translation>发送方</translation>
+            <source>Reliable message</source>
+            <translation>可靠消息</translation>
         </message>
         <message>
-            <source>Send to %1 more</source>
-            <translation>发送给另外 %1 个节点</translation>
+            <source>Best-effort message</source>
+            <translation>尽力而为消息</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>From Swimscope at %1</source>
+            <translation>来自 Swimscope，%1</translation>
+        </message>
+        <message>
+            <source>Received at %1</source>
+            <translation>接收于 %1</translation>
+        </message>
+        <message>
+            <source>From %1 at %2</source>
+            <translation>来自 %1，%2</translation>
+        </message>
+        <message>
+            <source>First seen from %1 at %2</source>
+            <translation>最先见于 %1，%2</translation>
+        </message>
+        <message>
+            <source>Not recorded</source>
+            <translation>未记录</translation>
+        </message>
+        <message>
+            <source>Empty</source>
+            <translation>空</translation>
+        </message>
+        <message>
+            <source>Send to %1 more over TCP</source>
+            <translation>通过 TCP 发往其余 %1 个节点</translation>
         </message>
     </context>
     <context>
@@ -13568,18 +12977,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>按标签对节点分组</translation>
         </message>
         <message>
-            <source>Sort order</source>
-            <translation>排序方式</translation>
-        </message>
-        <message>
-            <source>Sort: problems first</source>
-            <translation>排序：问题优先</translation>
-        </message>
-        <message>
-            <source>Sort: name</source>
-            <translation>排序：名称</translation>
-        </message>
-        <message>
             <source>Fit</source>
             <translation>适应</translation>
         </message>
@@ -13615,13 +13012,13 @@ Samples: %4 (latest %5 ago)</source>
             <source>Show the whole recording, up to 24 observed hours</source>
             <translation>显示全部录制内容，最多 24 小时的观察时间</translation>
         </message>
+        <message>
+            <source>Show problems first</source>
+            <translation>问题节点优先</translation>
+        </message>
     </context>
     <context>
         <name>TimelinePainter</name>
-        <message>
-            <source>None in this time range</source>
-            <translation>此时间范围内没有诊断</translation>
-        </message>
         <message>
             <source>Not observed</source>
             <translation>未观察</translation>
@@ -13721,15 +13118,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1：%2</translation>
         </message>
         <message>
-            <source>%1, lasted %2</source>
-            <comment>start time and duration</comment>
-            <translation>%1，持续 %2</translation>
-        </message>
-        <message>
-            <source>%1, lasted at least %2</source>
-            <translation>%1，至少持续 %2</translation>
-        </message>
-        <message>
             <source>Began %1</source>
             <translation>开始于 %1</translation>
         </message>
@@ -13741,19 +13129,6 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 %2</source>
             <comment>node count and state</comment>
             <translation>%1 个%2</translation>
-        </message>
-        <message>
-            <source>active, began %1</source>
-            <translation>未解决，开始于 %1</translation>
-        </message>
-        <message>
-            <source>acknowledged, began %1</source>
-            <translation>已知，开始于 %1</translation>
-        </message>
-        <message>
-            <source>[%1] %2</source>
-            <comment>number and title</comment>
-            <translation>[%1] %2</translation>
         </message>
         <message>
             <source>%1, no longer checked</source>
@@ -14083,14 +13458,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>显示详情(&amp;E)</translation>
         </message>
         <message>
-            <source>Show in &amp;Nodes</source>
-            <translation>在“节点”中显示(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Show in Member &amp;views</source>
-            <translation>在“成员视图”中显示(&amp;V)</translation>
-        </message>
-        <message>
             <source>Fetch member &amp;list</source>
             <translation>获取成员表(&amp;L)</translation>
         </message>
@@ -14109,10 +13476,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Ping</source>
             <translation>Ping</translation>
-        </message>
-        <message>
-            <source>Message…</source>
-            <translation>消息…</translation>
         </message>
         <message>
             <source>Not connected</source>
@@ -14199,12 +13562,20 @@ Samples: %4 (latest %5 ago)</source>
             <translation>更改密钥…</translation>
         </message>
         <message>
-            <source>Edit…</source>
-            <translation>编辑…</translation>
-        </message>
-        <message>
             <source>Keys…</source>
             <translation>密钥…</translation>
+        </message>
+        <message>
+            <source>Show &amp;node</source>
+            <translation>显示节点(&amp;N)</translation>
+        </message>
+        <message>
+            <source>Compare member &amp;views</source>
+            <translation>比较成员视图(&amp;V)</translation>
+        </message>
+        <message>
+            <source>Send message</source>
+            <translation>发送消息</translation>
         </message>
     </context>
     <context>
@@ -14212,22 +13583,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>&amp;Timeline</source>
             <translation>时间线(&amp;T)</translation>
-        </message>
-        <message>
-            <source>&amp;Nodes</source>
-            <translation>节点(&amp;N)</translation>
-        </message>
-        <message>
-            <source>Member &amp;views</source>
-            <translation>成员视图(&amp;V)</translation>
-        </message>
-        <message>
-            <source>Connectivit&amp;y</source>
-            <translation>连通性(&amp;Y)</translation>
-        </message>
-        <message>
-            <source>Find&amp;ings</source>
-            <translation>诊断(&amp;I)</translation>
         </message>
         <message>
             <source>&amp;Find</source>
@@ -14254,16 +13609,28 @@ Samples: %4 (latest %5 ago)</source>
             <translation>集群(&amp;R)</translation>
         </message>
         <message>
-            <source>&amp;Application state</source>
-            <translation>应用状态(&amp;A)</translation>
-        </message>
-        <message>
             <source>&amp;Console</source>
             <translation>控制台(&amp;C)</translation>
         </message>
         <message>
-            <source>Node &amp;details</source>
-            <translation>节点详情(&amp;D)</translation>
+            <source>Comp&amp;are</source>
+            <translation>比较(&amp;A)</translation>
+        </message>
+        <message>
+            <source>&amp;Node table</source>
+            <translation>节点表(&amp;N)</translation>
+        </message>
+        <message>
+            <source>No&amp;de map</source>
+            <translation>节点图(&amp;D)</translation>
+        </message>
+        <message>
+            <source>&amp;Inspector</source>
+            <translation>检查器(&amp;I)</translation>
+        </message>
+        <message>
+            <source>This page has no inspector</source>
+            <translation>此页面没有检查器</translation>
         </message>
     </context>
     <context>
@@ -14368,10 +13735,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not joined</source>
             <translation>未加入</translation>
-        </message>
-        <message>
-            <source>No peers</source>
-            <translation>无其他节点</translation>
         </message>
         <message>
             <source>No network</source>
@@ -14495,10 +13858,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>重置</translation>
         </message>
         <message>
-            <source>Timeline, Findings and Events show this range. The history covers %1 to %2.</source>
-            <translation>时间线、诊断和事件页面显示此范围。历史记录涵盖 %1 至 %2。</translation>
-        </message>
-        <message>
             <source>Time range</source>
             <translation>时间范围</translation>
         </message>
@@ -14513,6 +13872,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Apply</source>
             <translation>应用</translation>
+        </message>
+        <message>
+            <source>The Timeline and the Console show this range. The history covers %1 to %2.</source>
+            <translation>时间线和控制台显示此范围。历史记录涵盖 %1 至 %2。</translation>
         </message>
     </context>
     <context>
@@ -14617,16 +13980,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>比较对象…</translation>
         </message>
         <message>
-            <source>Filter by key, value or node</source>
-            <translation>按键、值或节点过滤</translation>
-        </message>
-        <message>
             <source>%1 of %2 nodes (%3 not searched)</source>
             <translation>%1 / %2 个节点（%3 个未搜索）</translation>
         </message>
         <message>
             <source>%1 of %2 nodes</source>
             <translation>%1 / %2 个节点</translation>
+        </message>
+        <message>
+            <source>Filter</source>
+            <translation>过滤</translation>
         </message>
     </context>
     <context>
@@ -14781,14 +14144,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已重启 %1</translation>
         </message>
         <message>
-            <source>Copy example</source>
-            <translation>复制示例</translation>
-        </message>
-        <message>
-            <source>Copy a program that joins the demo cluster</source>
-            <translation>复制一个可加入演示集群的程序</translation>
-        </message>
-        <message>
             <source>Command copied to the clipboard.</source>
             <translation>命令已复制到剪贴板。</translation>
         </message>
@@ -14841,14 +14196,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>使可用区 %1 发生分区</translation>
         </message>
         <message>
-            <source>Cut the links to the other zones. Swimscope still reaches both sides.</source>
-            <translation>切断到其他可用区的链路。Swimscope 仍可访问两侧。</translation>
-        </message>
-        <message>
-            <source>Cut the links. Waiting for indirect probes to detect the partition.</source>
-            <translation>已切断链路。正在等待间接探测发现分区。</translation>
-        </message>
-        <message>
             <source>The cluster is already partitioned</source>
             <translation>集群已处于分区状态</translation>
         </message>
@@ -14899,6 +14246,22 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Serf always relays user events and queries</source>
             <translation>Serf 始终转发用户事件和查询</translation>
+        </message>
+        <message>
+            <source>Add &amp;your program to the demo</source>
+            <translation>将你的程序加入演示(&amp;Y)</translation>
+        </message>
+        <message>
+            <source>Separate this zone, which has the local node, from the other zones</source>
+            <translation>将此可用区（含本地节点）与其他可用区隔开</translation>
+        </message>
+        <message>
+            <source>Cut the links. Waiting for the cluster to detect the partition.</source>
+            <translation>已切断链路。正在等待集群检测到网络分区。</translation>
+        </message>
+        <message>
+            <source>Copy %1 example</source>
+            <translation>复制 %1 示例</translation>
         </message>
     </context>
     <context>
@@ -15575,13 +14938,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>FindingList</name>
-        <message>
-            <source>Incidents in this time range</source>
-            <translation>此时间范围内的故障</translation>
-        </message>
-    </context>
-    <context>
         <name>MetadataComparison</name>
         <message>
             <source>Empty</source>
@@ -15592,16 +14948,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>元数据</translation>
         </message>
         <message>
-            <source>Metadata field</source>
-            <translation>元数据字段</translation>
-        </message>
-        <message>
             <source>Local node</source>
             <translation>本地节点</translation>
-        </message>
-        <message>
-            <source>Format differs</source>
-            <translation>格式不同</translation>
         </message>
         <message>
             <source>Whole value</source>
@@ -15611,6 +14959,18 @@ Samples: %4 (latest %5 ago)</source>
             <source>Missing</source>
             <translation>缺失</translation>
         </message>
+        <message>
+            <source>Edit the whole value under Details.</source>
+            <translation>请在“详情”中编辑完整的值。</translation>
+        </message>
+        <message>
+            <source>The peer uses %1, but the local node uses %2.</source>
+            <translation>对端使用 %1，而本地节点使用 %2。</translation>
+        </message>
+        <message>
+            <source>The program may act on these values, for example by connecting to a port.</source>
+            <translation>程序可能会使用这些值，例如连接其中的端口。</translation>
+        </message>
     </context>
     <context>
         <name>ClusterPage</name>
@@ -15619,71 +14979,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>集群</translation>
         </message>
         <message>
-            <source>Panes</source>
-            <translation>窗格</translation>
-        </message>
-        <message>
             <source>Map</source>
             <translation>拓扑图</translation>
         </message>
         <message>
-            <source>Show %1</source>
-            <translation>显示%1</translation>
-        </message>
-        <message>
-            <source>Collapse %1</source>
-            <translation>折叠%1</translation>
-        </message>
-        <message>
-            <source>Restore the other panes</source>
-            <translation>恢复其他窗格</translation>
-        </message>
-        <message>
-            <source>Maximize %1</source>
-            <translation>最大化%1</translation>
-        </message>
-        <message>
-            <source>Nodes (filter: %1 of %2)</source>
-            <translation>节点（过滤：%1 / %2）</translation>
-        </message>
-        <message>
-            <source>Console (%1 unread)</source>
-            <translation>控制台（%1 条未读）</translation>
-        </message>
-    </context>
-    <context>
-        <name>ClusterSummaryLine</name>
-        <message>
-            <source>Servers: %1 of %2 (quorum %3)</source>
-            <translation>服务器：%1/%2（法定人数 %3）</translation>
-        </message>
-        <message>
-            <source>RTT: no samples</source>
-            <translation>RTT：无样本</translation>
-        </message>
-        <message>
-            <source>RTT: median %1, max %2 (%3)</source>
-            <translation>RTT：中位数 %1，最大 %2（%3）</translation>
-        </message>
-        <message>
-            <source>RTT: not measured</source>
-            <translation>RTT：未测量</translation>
+            <source>Table</source>
+            <translation>表格</translation>
         </message>
     </context>
     <context>
         <name>ClusterMap</name>
-        <message>
-            <source>First copy to each node</source>
-            <translation>发往各节点的首个副本</translation>
-        </message>
-        <message>
-            <source>Dash: no copy seen</source>
-            <translation>短横线：未见副本</translation>
-        </message>
-        <message>
-            <source>Packets between the nodes</source>
-            <translation>节点之间的数据包</translation>
-        </message>
         <message>
             <source>No groups</source>
             <translation>不分组</translation>
@@ -15695,10 +15000,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>By %1</source>
             <translation>按 %1 分组</translation>
-        </message>
-        <message>
-            <source>local node</source>
-            <translation>本地节点</translation>
         </message>
         <message>
             <source>pod</source>
@@ -15759,10 +15060,6 @@ Samples: %4 (latest %5 ago)</source>
     </context>
     <context>
         <name>MapText</name>
-        <message>
-            <source>no copy seen</source>
-            <translation>未见副本</translation>
-        </message>
         <message>
             <source>first copy from %1 at %2</source>
             <translation>首个副本来自 %1（%2）</translation>
@@ -15827,6 +15124,18 @@ links down</source>
         <message>
             <source>Cluster map</source>
             <translation>集群拓扑图</translation>
+        </message>
+        <message>
+            <source>local node</source>
+            <translation>本地节点</translation>
+        </message>
+        <message>
+            <source>First copy</source>
+            <translation>首个副本</translation>
+        </message>
+        <message>
+            <source>Not shown: %1 dead or left</source>
+            <translation>未显示：%1 个已失效或已离开的节点</translation>
         </message>
     </context>
     <context>
@@ -15959,16 +15268,20 @@ links down</source>
             <source>Invalid key: expected one key of 16, 24 or 32 bytes in Base64 or hex</source>
             <translation>密钥无效：应为一个 16、24 或 32 字节的 Base64 或十六进制密钥</translation>
         </message>
+        <message>
+            <source>The first four digits of the key’s SHA-256</source>
+            <translation>密钥 SHA-256 的前四位</translation>
+        </message>
+        <message>
+            <source>Fingerprint %1</source>
+            <translation>指纹 %1</translation>
+        </message>
     </context>
     <context>
         <name>LocalNodeSection</name>
         <message>
             <source>None</source>
             <translation>无</translation>
-        </message>
-        <message>
-            <source>Metadata</source>
-            <translation>元数据</translation>
         </message>
         <message>
             <source>Push/pull state</source>
@@ -16244,6 +15557,503 @@ links down</source>
             <translation>
                 <numerusform>%n 个节点</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Confirmed by %1 of %2</source>
+            <translation>已确认 %1 个，共 %2 个</translation>
+        </message>
+        <message>
+            <source>Sent to %1 of %2</source>
+            <translation>已发往 %1 个，共 %2 个</translation>
+        </message>
+        <message>
+            <source>+%1 ms</source>
+            <translation>+%1 ms</translation>
+        </message>
+    </context>
+    <context>
+        <name>CellDetailsView</name>
+        <message>
+            <source>Cell details</source>
+            <translation>单元格详情</translation>
+        </message>
+        <message>
+            <source>Show node</source>
+            <translation>显示节点</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
+        </message>
+    </context>
+    <context>
+        <name>ComparePage</name>
+        <message>
+            <source>Compare</source>
+            <translation>比较</translation>
+        </message>
+        <message>
+            <source>States</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Links</source>
+            <translation>链路</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Disagreements only</source>
+            <translation>仅显示分歧</translation>
+        </message>
+        <message>
+            <source>Select the next failed probe</source>
+            <translation>选择下一个失败的探测</translation>
+        </message>
+        <message>
+            <source>Refresh</source>
+            <translation>刷新</translation>
+        </message>
+        <message>
+            <source>Poll all nodes again</source>
+            <translation>重新轮询所有节点</translation>
+        </message>
+        <message>
+            <source>Measure</source>
+            <translation>测量</translation>
+        </message>
+        <message>
+            <source>Measure connectivity between all nodes</source>
+            <translation>测量所有节点之间的连通性</translation>
+        </message>
+        <message>
+            <source>Comparison (rows are nodes, columns are observers)</source>
+            <translation>比较（行是节点，列是观察者）</translation>
+        </message>
+        <message>
+            <source>Polling is not available in this session.</source>
+            <translation>当前会话无法轮询。</translation>
+        </message>
+        <message>
+            <source>No current member lists disagree.</source>
+            <translation>当前的成员表之间没有分歧。</translation>
+        </message>
+        <message>
+            <source>No node has returned its member list.</source>
+            <translation>尚无节点返回成员表。</translation>
+        </message>
+        <message>
+            <source>Measuring connectivity between all nodes…</source>
+            <translation>正在测量所有节点之间的连通性…</translation>
+        </message>
+        <message>
+            <source>No links have been measured. Click Measure to have each node ping every other node.</source>
+            <translation>尚未测量链路。点击“测量”可让每个节点 ping 其他所有节点。</translation>
+        </message>
+        <message>
+            <source>Failed probes (%1)</source>
+            <translation>失败的探测（%1）</translation>
+        </message>
+        <message>
+            <source>A measurement is in progress.</source>
+            <translation>正在测量。</translation>
+        </message>
+    </context>
+    <context>
+        <name>DeliveryListModel</name>
+        <message>
+            <source>First copy from %1</source>
+            <translation>首个副本来自 %1</translation>
+        </message>
+    </context>
+    <context>
+        <name>DeliveryView</name>
+        <message>
+            <source>Delivery</source>
+            <translation>送达情况</translation>
+        </message>
+        <message>
+            <source>Result per node</source>
+            <translation>各节点的结果</translation>
+        </message>
+        <message>
+            <source>%1.</source>
+            <translation>%1。</translation>
+        </message>
+    </context>
+    <context>
+        <name>IncidentTable</name>
+        <message>
+            <source>Incidents in this time range</source>
+            <translation>此时间范围内的故障</translation>
+        </message>
+        <message>
+            <source>No incidents in this time range</source>
+            <translation>此时间范围内没有故障</translation>
+        </message>
+    </context>
+    <context>
+        <name>Inspector</name>
+        <message>
+            <source>Inspector</source>
+            <translation>检查器</translation>
+        </message>
+    </context>
+    <context>
+        <name>LinkComparison</name>
+        <message>
+            <source>Target</source>
+            <translation>目标节点</translation>
+        </message>
+        <message>
+            <source>Probed by</source>
+            <translation>探测方</translation>
+        </message>
+        <message>
+            <source>Verdict</source>
+            <translation>判定</translation>
+        </message>
+        <message>
+            <source>same node</source>
+            <translation>同一节点</translation>
+        </message>
+        <message>
+            <source>node down</source>
+            <translation>节点已下线</translation>
+        </message>
+        <message>
+            <source>not measured</source>
+            <translation>未测量</translation>
+        </message>
+        <message>
+            <source>no response</source>
+            <translation>无响应</translation>
+        </message>
+        <message>
+            <source>unreachable</source>
+            <translation>不可达</translation>
+        </message>
+        <message>
+            <source>reachable</source>
+            <translation>可达</translation>
+        </message>
+        <message>
+            <source>failed</source>
+            <translation>失败</translation>
+        </message>
+        <message>
+            <source>reachable (RTT %1)</source>
+            <translation>可达（RTT %1）</translation>
+        </message>
+        <message>
+            <source>Link from %1</source>
+            <translation>来自 %1 的链路</translation>
+        </message>
+        <message>
+            <source>Indirect probe</source>
+            <translation>间接探测</translation>
+        </message>
+        <message>
+            <source>Reverse</source>
+            <translation>反向</translation>
+        </message>
+        <message>
+            <source>%1 is down, so its links cannot be measured.</source>
+            <translation>%1 已下线，无法测量其链路。</translation>
+        </message>
+        <message>
+            <source>An outage has invalidated the last result.</source>
+            <translation>上次结果已因中断而作废。</translation>
+        </message>
+        <message>
+            <source>Swimscope skips a pair unless a member list has both nodes alive, because a probe could merge separate clusters.</source>
+            <translation>除非某个成员表中两个节点均存活，否则 Swimscope 会跳过该节点对，因为探测可能合并相互独立的集群。</translation>
+        </message>
+        <message>
+            <source>%1 did not respond to the request, so the link was not tested.</source>
+            <translation>%1 未响应请求，因此该链路未经测试。</translation>
+        </message>
+        <message>
+            <source>%1 pinged %2 and received no ack.</source>
+            <translation>%1 向 %2 发送了 ping，但未收到应答。</translation>
+        </message>
+        <message>
+            <source>Measured</source>
+            <translation>测量时间</translation>
+        </message>
+        <message>
+            <source>Probe timeout</source>
+            <translation>探测超时</translation>
+        </message>
+        <message>
+            <source>UDP packets</source>
+            <translation>UDP 数据包</translation>
+        </message>
+        <message>
+            <source>delivered</source>
+            <translation>可送达</translation>
+        </message>
+        <message>
+            <source>not delivered</source>
+            <translation>无法送达</translation>
+        </message>
+        <message>
+            <source>RTT (ms)</source>
+            <translation>RTT（毫秒）</translation>
+        </message>
+        <message>
+            <source>%1 of %2 links measured with indirect probes</source>
+            <translation>已通过间接探测测量 %1 条链路，共 %2 条</translation>
+        </message>
+        <message>
+            <source>%1 · measuring…</source>
+            <translation>%1 · 正在测量…</translation>
+        </message>
+        <message>
+            <source>%1 · links between partition groups may be skipped</source>
+            <translation>%1 · 分区各组之间的链路可能被跳过</translation>
+        </message>
+    </context>
+    <context>
+        <name>MetaComparison</name>
+        <message>
+            <source>(none)</source>
+            <translation>（无）</translation>
+        </message>
+        <message>
+            <source>Value</source>
+            <translation>值</translation>
+        </message>
+        <message>
+            <source>same as in the node table</source>
+            <translation>与节点表相同</translation>
+        </message>
+        <message>
+            <source>different</source>
+            <translation>不同</translation>
+        </message>
+        <message>
+            <source>Metadata (%1)</source>
+            <translation>元数据（%1）</translation>
+        </message>
+        <message>
+            <source>different from the node table</source>
+            <translation>与节点表不同</translation>
+        </message>
+        <message>
+            <source>At %1, this entry had incarnation %2. The node has reached incarnation %3.</source>
+            <translation>%1 时，此条目的 incarnation 为 %2。该节点的 incarnation 已达到 %3。</translation>
+        </message>
+        <message>
+            <source>At %1, this entry had incarnation %2.</source>
+            <translation>%1 时，此条目的 incarnation 为 %2。</translation>
+        </message>
+        <message>
+            <source>The member lists have different metadata at incarnation %1. Only a higher incarnation replaces an entry.</source>
+            <translation>各成员表在 incarnation %1 的元数据不同。只有更高的 incarnation 才能替换条目。</translation>
+        </message>
+        <message>
+            <source>%1 instead of %2</source>
+            <translation>%1，而非 %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeDelegate</name>
+        <message>
+            <source>local</source>
+            <comment>marks the local node</comment>
+            <translation>本地</translation>
+        </message>
+    </context>
+    <context>
+        <name>OverviewView</name>
+        <message>
+            <source>Checked</source>
+            <translation>已检查</translation>
+        </message>
+        <message>
+            <source>Partial</source>
+            <translation>部分检查</translation>
+        </message>
+        <message>
+            <source>Pending</source>
+            <translation>待完成</translation>
+        </message>
+        <message>
+            <source>Failed</source>
+            <translation>失败</translation>
+        </message>
+        <message>
+            <source>Not checked</source>
+            <translation>未检查</translation>
+        </message>
+        <message>
+            <source>Overview</source>
+            <translation>概览</translation>
+        </message>
+        <message>
+            <source>Join address</source>
+            <translation>加入地址</translation>
+        </message>
+        <message>
+            <source>Copy</source>
+            <translation>复制</translation>
+        </message>
+        <message>
+            <source>Copy the join address</source>
+            <translation>复制加入地址</translation>
+        </message>
+        <message>
+            <source>Gossip pools</source>
+            <translation>Gossip 池</translation>
+        </message>
+        <message>
+            <source>Checks</source>
+            <translation>检查项</translation>
+        </message>
+        <message>
+            <source>Show evidence</source>
+            <translation>显示依据</translation>
+        </message>
+        <message>
+            <source>A capture has no findings. Select a node or a message to see its details.</source>
+            <translation>抓包文件不含诊断。选择节点或消息可查看详情。</translation>
+        </message>
+        <message>
+            <source>Last known state</source>
+            <translation>最后已知的状态</translation>
+        </message>
+        <message>
+            <source>1 active incident</source>
+            <translation>1 个故障持续中</translation>
+        </message>
+        <message>
+            <source>%1 active incidents</source>
+            <translation>%1 个故障持续中</translation>
+        </message>
+        <message>
+            <source>Findings will appear here once nodes start responding.</source>
+            <translation>收到节点响应后，诊断将显示在此处。</translation>
+        </message>
+        <message>
+            <source>No findings yet, but at least one node is suspect.</source>
+            <translation>暂无诊断结果，但至少有一个节点处于可疑状态。</translation>
+        </message>
+        <message>
+            <source>No active incidents</source>
+            <translation>当前没有故障</translation>
+        </message>
+        <message>
+            <source>Show %1 more</source>
+            <translation>显示另外 %1 个</translation>
+        </message>
+        <message>
+            <source>Show all incidents</source>
+            <translation>显示全部故障</translation>
+        </message>
+    </context>
+    <context>
+        <name>StateComparison</name>
+        <message>
+            <source>incarnation</source>
+            <translation>incarnation</translation>
+        </message>
+    </context>
+    <context>
+        <name>ViewComparison</name>
+        <message>
+            <source>Node</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Reported by</source>
+            <translation>报告方</translation>
+        </message>
+        <message>
+            <source>Verdict</source>
+            <translation>判定</translation>
+        </message>
+        <message>
+            <source>Group %1</source>
+            <translation>第 %1 组</translation>
+        </message>
+        <message>
+            <source>unknown</source>
+            <translation>未知</translation>
+        </message>
+        <message>
+            <source>not listed</source>
+            <translation>未列出</translation>
+        </message>
+        <message>
+            <source>history</source>
+            <comment>source of a node&apos;s state</comment>
+            <translation>历史记录</translation>
+        </message>
+        <message>
+            <source>Self-reported</source>
+            <translation>自身报告</translation>
+        </message>
+        <message>
+            <source>Reported by %1</source>
+            <translation>由 %1 报告</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Since</source>
+            <translation>始于</translation>
+        </message>
+        <message>
+            <source>Last response</source>
+            <translation>最近响应</translation>
+        </message>
+        <message>
+            <source>%1 (%2 of %3 agree)</source>
+            <translation>%1（%3 个中 %2 个一致）</translation>
+        </message>
+        <message>
+            <source>First report</source>
+            <translation>首次报告</translation>
+        </message>
+        <message>
+            <source>Suspected by</source>
+            <translation>怀疑方</translation>
+        </message>
+        <message>
+            <source>own entry</source>
+            <translation>自身条目</translation>
+        </message>
+        <message>
+            <source>outdated</source>
+            <translation>已过时</translation>
+        </message>
+        <message>
+            <source>Partial response</source>
+            <translation>不完整的响应</translation>
+        </message>
+        <message>
+            <source>Member lists from %1 of %2 nodes</source>
+            <translation>成员表来自 %2 个节点中的 %1 个</translation>
+        </message>
+        <message>
+            <source>%1 · up to %2 old</source>
+            <translation>%1 · 最早获取于 %2前</translation>
+        </message>
+    </context>
+    <context>
+        <name>WrappingLabel</name>
+        <message>
+            <source>Copy</source>
+            <translation>复制</translation>
         </message>
     </context>
 </TS>

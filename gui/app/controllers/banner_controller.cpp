@@ -161,7 +161,11 @@ Banner::Message BannerController::describeJoin() const {
         case Kind::Refused:
             return {Banner::Severity::Warning, tr("Not joined"), reason};
         case Kind::Alone:
-            return {Banner::Severity::Info, tr("No peers"), reason};
+            // The headline of a cluster without other nodes has the address to join.
+            if (m_bridge.liveHeadline().health() == diagnosis::Health::Alone) {
+                return {};
+            }
+            return {Banner::Severity::Info, {}, reason};
         case Kind::Offline:
             return {Banner::Severity::Warning, tr("No network"), reason};
         case Kind::Left:

@@ -10,14 +10,17 @@
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/page_navigator.h"
-#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_inspector.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/table_page.h"
 #include "gui/widgets/widget_kit.h"
@@ -32,30 +35,32 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
       m_connections(connections),
       m_widgets(widgets),
       m_navigator(navigator),
-      m_menu(makeWidget<QMenu>(widgets.toolBar->demoButton, QStringLiteral("demoMenu"))),
-      m_examples(makeWidget<QMenu>(m_menu, QStringLiteral("demoExamplesMenu"))) {
+      m_menu(makeWidget<QMenu>(widgets.demoButton, QStringLiteral("demoMenu"))),
+      m_examples(&menus.addSubmenu(WindowMenus::Section::LocalNode,
+                                   {"demoExamplesMenu", tr("Add &your program to the demo")})) {
     const QAction* demo =
         menus.add(WindowMenus::Section::LabStart,
                   {"actionDemo", tr("Start &demo cluster"), "", "nodes"}, [this] { start(); });
     connect(widgets.welcome, &WelcomePage::demoRequested, demo, &QAction::trigger);
 
-    QToolButton& button = *widgets.toolBar->demoButton;
+    QToolButton& button = *widgets.demoButton;
     button.setText(tr("Cause a fault"));
     button.setAccessibleName(button.text());
     button.setMenu(m_menu);
     button.setPopupMode(QToolButton::InstantPopup);
     m_menu->setToolTipsVisible(true);
-    m_examples->setTitle(tr("Copy example"));
+    connect(m_examples, &QMenu::aboutToShow, this, &DemoController::fillExamples);
     connect(m_menu, &QMenu::aboutToShow, this, &DemoController::fillMenu);
     connect(&widgets.pages->rowMenu(), &RowMenu::aboutToShow, this, &DemoController::fillRowMenu);
     connect(&bridge, &SessionBridge::started, this, &DemoController::updateButton);
+    connect(&bridge, &SessionBridge::started, this, &DemoController::showOpening);
     connect(&bridge, &SessionBridge::sessionDestroyed, this, &DemoController::updateButton);
     connect(&bridge.status(), &SessionStatus::changed, this, &DemoController::updateButton);
     updateButton();
 }
 
 void DemoController::start() {
-    if (!confirmEndMonitoring(m_bridge, m_widgets.toolBar->window())) {
+    if (!confirmEndMonitoring(m_bridge, m_widgets.demoButton->window())) {
         return;
     }
     ClusterProfile cluster;
@@ -63,10 +68,45 @@ void DemoController::start() {
     m_widgets.status->showTemporaryMessage(m_connections.start(cluster));
 }
 
+void DemoController::showOpening() {
+    disconnect(m_broadcastConnection);
+    if (m_bridge.demoCluster() != nullptr) {
+        m_navigator.showPane(ClusterPane::Map);
+        m_broadcastConnection = connect(&m_bridge.console(), &ConsoleModel::messagesChanged, this,
+                                        &DemoController::selectFirstBroadcast);
+    }
+}
+
+void DemoController::selectFirstBroadcast() {
+    SessionPages& pages = *m_widgets.pages;
+    if (pages.currentTab() != Tab::Cluster ||
+        &pages.inspector().currentView() != &pages.overview()) {
+        disconnect(m_broadcastConnection);
+        return;
+    }
+    for (int row = 0; row < m_bridge.console().rowCount(); ++row) {
+        const events::MessageRef message = m_bridge.console().message(row);
+        if (message && hasSpread(*message)) {
+            disconnect(m_broadcastConnection);
+            pages.messages().selectMessage(row);
+            return;
+        }
+    }
+}
+
+void DemoController::endOpening() {
+    disconnect(m_broadcastConnection);
+    SessionPages& pages = *m_widgets.pages;
+    if (&pages.inspector().currentView() == &pages.messages().inspector()) {
+        pages.inspector().reset();
+    }
+}
+
 void DemoController::updateButton() {
-    QToolButton& button = *m_widgets.toolBar->demoButton;
+    QToolButton& button = *m_widgets.demoButton;
     const bool hasCluster = m_bridge.demoCluster() != nullptr;
     button.setVisible(hasCluster);
+    m_examples->menuAction()->setVisible(hasCluster);
     setDisabledReason(button, firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
                                            m_bridge.status().commandBlockReason()}));
     if (!hasCluster) {
@@ -84,10 +124,10 @@ void DemoController::fillMenu() {
     QAction* partition = addItem(
         *m_menu, "demoPartition",
         tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
-        tr("Cut the links to the other zones. Swimscope still reaches both sides."), [this] {
+        tr("Separate this zone, which has the local node, from the other zones"), [this] {
             cluster().partition();
-            showResult({},
-                       tr("Cut the links. Waiting for indirect probes to detect the partition."));
+            showResult({}, tr("Cut the links. Waiting for the cluster to detect the partition."));
+            endOpening();
         });
     if (cluster().isPartitioned()) {
         setDisabledReason(*partition, tr("The cluster is already partitioned"));
@@ -96,12 +136,10 @@ void DemoController::fillMenu() {
     addRepairs();
     m_menu->addSeparator();
     addRelaySwitch();
-    m_menu->addSeparator();
-    addExamples();
 }
 
 void DemoController::fillRowMenu(QMenu* menu, const TablePage* page) {
-    if (m_bridge.demoCluster() == nullptr || !m_widgets.toolBar->demoButton->isEnabled()) {
+    if (m_bridge.demoCluster() == nullptr || !m_widgets.demoButton->isEnabled()) {
         return;
     }
     connect(&m_bridge, &SessionBridge::sessionDestroyed, menu, &QMenu::close);
@@ -125,7 +163,7 @@ void DemoController::addFaults(QMenu& menu, const session::DemoNode* node) {
             showResult(cluster().degrade(target->wireBytes(), fault),
                        tr("Applied the fault to %1. Waiting for the cluster to detect it.")
                            .arg(target->escaped()));
-            m_navigator.selectNode(target);
+            endOpening();
         });
     };
     addFault("demoKill", NodeState::Killed, tr("Kill %1"),
@@ -184,18 +222,18 @@ void DemoController::addRelaySwitch() {
     }
 }
 
-void DemoController::addExamples() {
+void DemoController::fillExamples() {
+    m_examples->clear();
+    if (m_bridge.demoCluster() == nullptr) {
+        return;
+    }
     const QString address = QString::fromStdString(cluster().joinAddress().toString());
-    addItem(*m_menu, "demoAddress", tr("Copy join address %1").arg(address),
+    addItem(*m_examples, "demoAddress", tr("Copy join address %1").arg(address),
             tr("Your own program can join at %1.").arg(address),
             [address] { QGuiApplication::clipboard()->setText(address); });
-    m_examples->clear();
     for (const session::ExampleProgram& example : cluster().examplePrograms()) {
-        m_examples->addAction(QString::fromStdString(example.language), this,
-                              [this, example] { copyExample(example); });
-    }
-    if (!m_examples->isEmpty()) {
-        m_menu->addMenu(m_examples)->setToolTip(tr("Copy a program that joins the demo cluster"));
+        m_examples->addAction(tr("Copy %1 example").arg(QString::fromStdString(example.language)),
+                              this, [this, example] { copyExample(example); });
     }
 }
 

@@ -22,7 +22,9 @@ class WindowWidgets;
 
 /// Owns the action that starts the demo cluster, and the menu items that cause its faults.
 ///
-/// In the toolbar, a fault applies to the selected node if that node is in a suitable state, and
+/// The demo opens on the map, with its first broadcast selected until the first fault.
+///
+/// In the node bar, a fault applies to the selected node if that node is in a suitable state, and
 /// otherwise to the last of the healthiest nodes. The item's text names the node.
 class DemoController final : public QObject {
     Q_OBJECT
@@ -35,6 +37,10 @@ private:
     using NodeState = session::DemoNode::State;
 
     void start();
+    void showOpening();
+    void selectFirstBroadcast();
+    /// Deselects the message, so that the inspector shows the findings.
+    void endOpening();
     void updateButton();
     /// Fills the menu from the current state of the cluster.
     void fillMenu();
@@ -44,7 +50,7 @@ private:
     void addRestart(QMenu& menu, const session::DemoNode& node);
     void addRepairs();
     void addRelaySwitch();
-    void addExamples();
+    void fillExamples();
     QAction* addItem(QMenu& menu, const char* objectName, const QString& text,
                      const QString& toolTip, std::function<void()> run);
     /// Returns the node to which `fault` would apply, if there is one.
@@ -60,6 +66,7 @@ private:
     PageNavigator& m_navigator;
     QMenu* m_menu;
     QMenu* m_examples;
+    QMetaObject::Connection m_broadcastConnection;
 };
 
 }  // namespace swimscope::gui

@@ -17,8 +17,9 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/compare/compare_page.h"
+#include "gui/pages/compare/state_page.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/keys_dialog.h"
 #include "gui/pages/nodes/local_node_section.h"
@@ -26,7 +27,6 @@
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/row_menu.h"
-#include "gui/pages/state/state_page.h"
 #include "gui/pages/table_page.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -67,10 +67,10 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
     m_showDetails = menus.createAction({"actionShowDetails", tr("Show d&etails"), "", "details"},
                                        [this] { m_navigator.showDetails(); });
     m_showInNodes = menus.createAction(
-        {"actionShowInNodes", tr("Show in &Nodes"), "", "nodes"},
+        {"actionShowInNodes", tr("Show &node"), "", "nodes"},
         withTarget([this](const NodeName& node) { m_navigator.showNode(node); }));
     m_showInMemberViews = menus.createAction(
-        {"actionShowInMemberViews", tr("Show in Member &views"), "", "member-views"},
+        {"actionShowInMemberViews", tr("Compare member &views"), "", "member-views"},
         withTarget([this](const NodeName& node) { m_navigator.showReportedState(node, node); }));
     m_fetch =
         menus.createAction({"actionFetch", tr("Fetch member &list"), "", "observe"},
@@ -97,13 +97,13 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
         menus.createAction({"actionChangeKeys", tr("Change keys…")}, [this] { changeKeys(); });
     // Buttons show the icon text.
     m_ping->setIconText(tr("Ping"));
-    m_message->setIconText(tr("Message…"));
-    m_editMetadata->setIconText(tr("Edit…"));
+    m_message->setIconText(tr("Send message"));
+    m_editMetadata->setIconText(tr("Edit metadata…"));
     m_changeKeys->setIconText(tr("Keys…"));
     widgets.details->setActions(*m_ping, *m_message);
     widgets.details->localNode().setActions(*m_editMetadata, *m_changeKeys);
 
-    connect(&m_widgets.pages->state(), &StatePage::fetchRequested, this,
+    connect(&m_widgets.pages->compare().state(), &StatePage::fetchRequested, this,
             [this](const QString& address) {
                 m_fetchCommand = m_bridge.submit(poller::FetchMembers{address.toStdString()});
             });
@@ -205,14 +205,13 @@ void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
 }
 
 void NodeActions::addToRowMenu(QMenu& menu) {
-    const int page = m_widgets.pages->currentIndex();
-    const bool isNodeTable = m_widgets.pages->currentTablePage() == &m_widgets.pages->nodes();
+    const bool isNodeTable = &m_widgets.pages->currentTablePage() == &m_widgets.pages->nodes();
     menu.addAction(isNodeTable ? m_showDetails : m_showInNodes);
     if (!m_bridge.status().capabilities().hasDiagnosis) {
         menu.addAction(m_copyAddress);
         return;
     }
-    if (page != SideBar::MemberViews) {
+    if (m_widgets.pages->currentTab() != Tab::Compare) {
         menu.addAction(m_showInMemberViews);
     }
     menu.addActions({m_fetch, m_copyAddress});
@@ -268,9 +267,11 @@ void NodeActions::changeKeys() {
     const auto submitAs = [this](Action action) {
         return [this, action](const base::Bytes& key) {
             m_keysCommand = m_bridge.submit(session::KeysCommand{action, key});
+            m_keyListCommand = m_bridge.submit(session::KeysCommand{});
         };
     };
     m_keysCommand = 0;
+    m_keyListCommand = m_bridge.submit(session::KeysCommand{});
     connect(dialog, &KeysDialog::addRequested, this, submitAs(Action::Add));
     connect(dialog, &KeysDialog::useRequested, this, submitAs(Action::Use));
     connect(dialog, &KeysDialog::removeRequested, this, submitAs(Action::Remove));
@@ -278,6 +279,8 @@ void NodeActions::changeKeys() {
             [this, dialog](const events::CommandResult& result) {
                 if (result.id == m_keysCommand) {
                     dialog->showResult(translateCapitalized(result.text.phrase()), !result.ok);
+                } else if (result.id == m_keyListCommand) {
+                    dialog->showKeyring(translatePhrase(result.text));
                 }
             });
     connect(&m_bridge, &SessionBridge::commandRefused, dialog,

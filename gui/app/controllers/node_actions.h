@@ -80,6 +80,7 @@ private:
     PendingCommand m_pingCommand;
     swim::CommandId m_fetchCommand = 0;
     swim::CommandId m_keysCommand = 0;
+    swim::CommandId m_keyListCommand = 0;
     swim::CommandId m_metadataCommand = 0;
     QPointer<MetadataDialog> m_dialog;
 };

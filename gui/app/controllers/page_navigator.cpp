@@ -1,26 +1,28 @@
 #include "gui/app/controllers/page_navigator.h"
 
 #include <QItemSelection>
+#include <QTabBar>
+#include <QToolButton>
 #include <utility>
 
+#include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_layout.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/cluster/cluster_page.h"
-#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/console/message_inspector.h"
-#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/findings/finding_card.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
-#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
-#include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/pages/timeline/timeline_view.h"
@@ -29,17 +31,16 @@
 namespace swimscope::gui {
 namespace {
 
-bool hasPageData(const SessionStatus& status, int page) {
-    switch (page) {
-        case SideBar::Cluster:
-        case SideBar::Packets:
-            return true;
-        case SideBar::Timeline:
+bool hasPageData(const SessionStatus& status, Tab tab) {
+    switch (tab) {
+        case Tab::Timeline:
             return status.capabilities().hasHistory;
-        case SideBar::Connectivity:
-            return status.capabilities().hasMeasurements;
-        default:
+        case Tab::Compare:
             return status.capabilities().hasDiagnosis;
+        case Tab::Packets:
+            return status.capabilities().packets != events::Capabilities::Packets::None;
+        default:
+            return true;
     }
 }
 
@@ -50,6 +51,7 @@ PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, 
     : QObject(parent), m_bridge(bridge), m_widgets(parts), m_layout(layout) {
     addActions(menus);
     connectPages();
+    connectInspector();
     connectTimeline();
     connectSession();
 }
@@ -57,41 +59,42 @@ PageNavigator::PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, 
 void PageNavigator::addActions(WindowMenus& menus) {
     using Section = WindowMenus::Section;
     const auto noPages = [this] { return m_layout.noPagesReason(); };
-    const auto addPage = [&](int page, const QString& text, const char* iconName) {
+    const auto addTab = [&](Tab tab, const QString& text, const char* iconName) {
+        const int index = static_cast<int>(tab);
         menus.add(
             Section::Pages,
-            {"actionView" + QByteArray::number(page), text, "Ctrl+" + QByteArray::number(page + 1),
-             iconName},
-            [this, page] { showPage(page); },
-            [this, page, noPages] {
+            {"actionView" + QByteArray::number(index), text,
+             "Ctrl+" + QByteArray::number(index + 1), iconName},
+            [this, tab] { showTab(tab); },
+            [this, tab, noPages] {
                 const SessionStatus& status = m_bridge.status();
                 return firstReason(
-                    {noPages(), reasonIf(!hasPageData(status, page), status.commandBlockReason())});
+                    {noPages(), reasonIf(!hasPageData(status, tab), status.commandBlockReason())});
             });
     };
-    addPage(SideBar::Cluster, tr("Cluste&r"), "cluster");
-    addPage(SideBar::Timeline, tr("&Timeline"), "timeline");
-    addPage(SideBar::Findings, tr("Find&ings"), "findings");
-    addPage(SideBar::MemberViews, tr("Member &views"), "member-views");
-    addPage(SideBar::Connectivity, tr("Connectivit&y"), "connectivity");
-    addPage(SideBar::State, tr("&Application state"), "state");
-    addPage(SideBar::Packets, tr("Pac&kets"), "packets");
-    menus.add(
-        Section::Panes, {"actionShowNodes", tr("&Nodes"), "Ctrl+T", "nodes"},
-        [this] { showNodeTable(); }, noPages);
-    menus.add(
-        Section::Panes, {"actionDetails", tr("Node &details"), "F9", "details"},
-        [this] {
-            if (m_widgets.details->isVisible()) {
-                m_widgets.pages->nodes().setShowingDetails(false);
-            } else {
-                showDetails();
-            }
+    addTab(Tab::Cluster, tr("Cluste&r"), "cluster");
+    addTab(Tab::Timeline, tr("&Timeline"), "timeline");
+    addTab(Tab::Compare, tr("Comp&are"), "member-views");
+    addTab(Tab::Packets, tr("Pac&kets"), "packets");
+
+    const auto addPane = [&](ClusterPane pane, const WindowMenus::Label& label) {
+        menus.add(Section::Panes, label, [this, pane] { showPane(pane); }, noPages);
+    };
+    addPane(ClusterPane::Nodes, {"actionShowNodes", tr("&Node table"), "Ctrl+T", "nodes"});
+    addPane(ClusterPane::Map, {"actionShowMap", tr("No&de map"), "Ctrl+Shift+T", "connectivity"});
+    addPane(ClusterPane::Console, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"});
+    Inspector& inspector = m_widgets.pages->inspector();
+    QAction* toggle = menus.add(
+        Section::Panes, {"actionInspector", tr("&Inspector"), "F9", "details"},
+        [&inspector] { inspector.setOpen(!inspector.isOpen()); },
+        [&inspector, noPages] {
+            return firstReason(
+                {noPages(), reasonIf(!inspector.isAvailable(), tr("This page has no inspector"))});
         },
-        noPages);
-    menus.add(
-        Section::Panes, {"actionShowMessages", tr("&Console"), "Ctrl+M", "console"},
-        [this] { showPane(ClusterPane::Console); }, noPages);
+        [&inspector] { return inspector.isOpen(); });
+    bindButton(*m_widgets.toolBar->inspectorButton, *toggle);
+    connect(&inspector, &Inspector::layoutChanged, &menus, &WindowMenus::refresh);
+
     const auto filterBar = [this] { return m_widgets.pages->currentPage().traits().filterBar; };
     menus.add(
         Section::Find, {"actionFind", tr("&Find"), "Ctrl+F", "search"},
@@ -111,54 +114,66 @@ void PageNavigator::addActions(WindowMenus& menus) {
 
 void PageNavigator::connectPages() {
     SessionPages& pages = *m_widgets.pages;
-    connect(m_widgets.sideBar, &SideBar::viewSelected, this, &PageNavigator::showPage);
-    connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
-    connect(&pages.messages(), &ConsolePane::nodeActivated, this, &PageNavigator::selectNode);
-    connect(&pages.messages(), &ConsolePane::findingsRequested, this,
-            [this] { showPage(SideBar::Findings); });
-    connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
-            [this](const events::MessageRecord& message) {
-                showPage(SideBar::Packets);
-                m_widgets.pages->packets().showPacketsOf(message);
-            });
-    connect(&pages.memberViews(), &MemberViewsPage::nodeRequested, this, &PageNavigator::showNode);
-    connect(&pages.findings(), &FindingsPage::nodesRequested, this,
-            &PageNavigator::showAffectedNodes);
-    connect(&pages.findings(), &FindingsPage::acknowledgeRequested, &m_bridge,
-            &SessionBridge::setFindingAcknowledged);
+    connect(m_widgets.toolBar->tabs, &QTabBar::currentChanged, this, [this](int index) {
+        // The arrow keys continue to move between the tabs.
+        const bool hadFocus = m_widgets.toolBar->tabs->hasFocus();
+        showTab(static_cast<Tab>(index));
+        if (hadFocus) {
+            m_widgets.toolBar->tabs->setFocus();
+        }
+    });
+    connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
             &SessionBridge::setFindingAcknowledged);
-    connect(&pages.selectionSummary(), &SelectionSummary::detailsRequested, this,
-            &PageNavigator::showDetails);
+    connect(&pages.nodes().table(), &NodeTableView::nodeSelected, this, &PageNavigator::selectNode);
     connect(&pages.nodes().table(), &NodeTableView::detailsRequested, this,
             &PageNavigator::showDetails);
-    connect(m_widgets.details, &NodeDetailsView::stepRequested, this,
-            &PageNavigator::moveSelection);
+    connect(&pages.messages(), &ConsolePane::nodeSelected, this, &PageNavigator::selectNode);
+    connect(&pages.messages(), &ConsolePane::findingSelected, &pages.timeline(),
+            &TimelinePage::selectFinding);
+    connect(&pages.compare(), &ComparePage::nodeRequested, this, &PageNavigator::showNode);
+}
+
+void PageNavigator::connectInspector() {
+    SessionPages& pages = *m_widgets.pages;
+    connect(&pages.overview(), &OverviewView::findingRequested, this, &PageNavigator::showFinding);
+    connect(&pages.overview(), &OverviewView::listRequested, this,
+            [this] { showTab(Tab::Timeline); });
+    connect(m_widgets.details, &InspectorView::dismissed, this,
+            [this] { selectNode(std::nullopt); });
     connect(m_widgets.details, &NodeDetailsView::memberViewRequested, this,
             &PageNavigator::showReportedState);
-    connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
+    connect(&pages.messages().inspector(), &MessageInspector::packetsRequested, this,
+            [this](const events::MessageRecord& message) {
+                showTab(Tab::Packets);
+                m_widgets.pages->packets().showPacketsOf(message);
+            });
+    const FindingCard* finding = &pages.timeline().details();
+    connect(finding, &FindingCard::nodesRequested, this, &PageNavigator::showAffectedNodes);
+    connect(finding, &FindingCard::startRequested, this, [this] { showTab(Tab::Cluster); });
+    connect(finding, &FindingCard::acknowledgeRequested, &m_bridge,
+            &SessionBridge::setFindingAcknowledged);
 }
 
 void PageNavigator::connectTimeline() {
     const TimelineView* timeline = &m_widgets.pages->timeline().timeline();
+    connect(m_widgets.details, &InspectorView::dismissed, timeline,
+            &TimelineView::clearNodeSelection);
     connect(timeline, &TimelineView::nodeSelected, this, &PageNavigator::selectNode);
-    connect(timeline, &TimelineView::nodeActivated, this, &PageNavigator::showNode);
-    connect(timeline, &TimelineView::findingActivated, this,
-            [this](const QString& id, base::WallTime end) {
-                // A replay lists a finding only after its start.
-                if (m_bridge.history().cursor() && m_bridge.findings().findRow(id) < 0) {
-                    m_bridge.history().seek(end);
-                }
-                showFinding(id);
-            });
+    connect(timeline, &TimelineView::nodeActivated, this, [this](const NodeName& name) {
+        selectNode(name);
+        showDetails();
+    });
 }
 
 void PageNavigator::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
-        for (int page = 0; page < SideBar::ViewCount; ++page) {
-            m_widgets.sideBar->setViewVisible(page, hasPageData(m_bridge.status(), page));
+        for (const Tab tab : kTabs) {
+            m_widgets.toolBar->tabs->setTabVisible(static_cast<int>(tab),
+                                                   hasPageData(m_bridge.status(), tab));
         }
-        m_widgets.pages->cluster().setCapabilities(m_bridge.status().capabilities());
+        m_widgets.pages->messages().setCapabilities(m_bridge.status().capabilities());
+        m_widgets.pages->compare().setCapabilities(m_bridge.status().capabilities());
     });
     NodeTableModel& nodes = m_bridge.nodes();
     // The selected node's row returns after a filter, a reconnection or a jump in the history has
@@ -173,18 +188,20 @@ void PageNavigator::connectSession() {
     connect(&nodes, &NodeTableModel::countsChanged, this, restoreSelection);
 }
 
-void PageNavigator::showPage(int page) {
-    if (!hasPageData(m_bridge.status(), page)) {
-        page = SideBar::Cluster;
+void PageNavigator::showTab(Tab tab) {
+    if (!hasPageData(m_bridge.status(), tab)) {
+        tab = Tab::Cluster;
     }
-    m_widgets.pages->setCurrentIndex(page);
-    m_widgets.sideBar->setView(page);
+    m_widgets.pages->inspector().closeOverlay();
+    m_widgets.pages->setCurrentTab(tab);
+    const QSignalBlocker blocker(m_widgets.toolBar->tabs);
+    m_widgets.toolBar->tabs->setCurrentIndex(static_cast<int>(tab));
     m_widgets.pages->currentPage().focusMainView();
     Q_EMIT pageShown();
 }
 
 void PageNavigator::showPane(ClusterPane pane) {
-    showPage(SideBar::Cluster);
+    showTab(Tab::Cluster);
     m_widgets.pages->cluster().showPane(pane);
 }
 
@@ -192,36 +209,36 @@ void PageNavigator::selectNode(const std::optional<NodeName>& name) {
     m_node = name;
     m_widgets.pages->nodes().table().selectNode(name);
     m_widgets.details->setNode(name);
-    m_widgets.pages->selectionSummary().setNode(name);
-    if (!name) {
-        m_widgets.pages->nodes().setShowingDetails(false);
+    if (name) {
+        Q_EMIT m_widgets.details->itemSelected();
+    } else {
+        Q_EMIT m_widgets.details->itemCleared();
     }
     Q_EMIT nodeSelected();
 }
 
-void PageNavigator::showDetails() {
-    m_widgets.pages->nodes().setShowingDetails(true);
-    // Otherwise the focus stays, so that the arrow keys continue to move on the map.
-    if (!m_widgets.details->isVisible()) {
-        showPane(ClusterPane::Nodes);
-    }
+void PageNavigator::clearSelection() {
+    m_widgets.pages->inspector().reset();
+    m_widgets.pages->messages().table().clearSelection();
 }
 
-void PageNavigator::showNodeTable() {
-    m_widgets.pages->nodes().setShowingDetails(false);
-    showPane(ClusterPane::Nodes);
+void PageNavigator::showDetails() {
+    if (!m_widgets.pages->inspector().isAvailable()) {
+        showTab(Tab::Cluster);
+    }
+    m_widgets.pages->inspector().open();
 }
 
 void PageNavigator::showNode(const NodeName& name) {
-    showNodeTable();
+    showTab(Tab::Cluster);
     m_widgets.pages->nodes().revealNode(name);
     selectNode(name);
 }
 
 void PageNavigator::showReportedState(const NodeName& nodeName,
                                       const std::optional<NodeName>& observer) {
-    showPage(SideBar::MemberViews);
-    m_widgets.pages->memberViews().selectCell(nodeName, observer);
+    showTab(Tab::Compare);
+    m_widgets.pages->compare().selectCell(nodeName, observer);
 }
 
 void PageNavigator::composeMessage(const NodeName& nodeName) {
@@ -232,39 +249,22 @@ void PageNavigator::composeMessage(const NodeName& nodeName) {
 void PageNavigator::showHeadlinePage() {
     using TargetPage = diagnosis::Headline::Page;
     const ClusterHeadline& headline = m_bridge.findings().headline();
-    const NodeNames nodes = headline.affectedNodes();
-    const std::optional<NodeName> first = firstNode(nodes);
-    switch (headline.targetPage()) {
-        case TargetPage::MemberViews:
-            showPage(SideBar::MemberViews);
-            if (first) {
-                m_widgets.pages->memberViews().selectNode(*first);
-            }
-            return;
-        case TargetPage::Connectivity:
-            showPage(SideBar::Connectivity);
-            if (nodes.size() > 1) {
-                m_widgets.pages->connectivity().selectPair(nodes[0], nodes[1]);
-            }
-            return;
-        case TargetPage::Findings:
-            showPage(SideBar::Findings);
-            m_widgets.pages->findings().select(0);
-            return;
-        case TargetPage::Checks:
-            showPage(SideBar::Findings);
-            m_widgets.pages->findings().showChecks();
-            return;
-        case TargetPage::Nodes:
-            break;
+    SessionPages& pages = *m_widgets.pages;
+    const TargetPage target = headline.targetPage();
+    if (target == TargetPage::MemberViews || target == TargetPage::Connectivity) {
+        pages.compare().setView(target == TargetPage::Connectivity ? ComparePage::View::Links
+                                                                   : ComparePage::View::States);
+        showTab(Tab::Compare);
     }
-    showAffectedNodes(nodes);
+    const std::optional<std::string> id = headline.acknowledgment().findingId;
+    if (!id || !pages.timeline().selectFinding(QString::fromStdString(*id))) {
+        clearSelection();
+    }
+    showDetails();
 }
 
 void PageNavigator::showAffectedNodes(const NodeNames& names) {
-    showPage(SideBar::Cluster);
-    m_widgets.pages->nodes().setShowingDetails(false);
-    m_widgets.pages->cluster().showNodes();
+    showTab(Tab::Cluster);
     if (names.isEmpty()) {
         return;
     }
@@ -285,13 +285,11 @@ void PageNavigator::showAffectedNodes(const NodeNames& names) {
 }
 
 void PageNavigator::showFinding(const QString& id) {
-    const int row = m_bridge.findings().findRow(id);
-    if (row < 0) {
+    if (m_widgets.pages->timeline().selectFinding(id)) {
+        showDetails();
+    } else {
         showHeadlinePage();
-        return;
     }
-    showPage(SideBar::Findings);
-    m_widgets.pages->findings().select(row);
 }
 
 void PageNavigator::moveSelection(int rows) {

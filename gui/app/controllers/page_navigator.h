@@ -5,7 +5,8 @@
 #include <optional>
 
 #include "gui/models/common/node_name.h"
-#include "gui/pages/cluster/pane_layout.h"
+#include "gui/pages/cluster/cluster_pane.h"
+#include "gui/pages/frame/tab.h"
 
 namespace swimscope::gui {
 
@@ -23,23 +24,24 @@ public:
     PageNavigator(SessionBridge& bridge, const WindowWidgets& parts, WindowMenus& menus,
                   WindowLayout& layout, QObject* parent);
 
-    /// Returns the selected node's name, or nullopt while no node is known.
+    /// Returns the selected node's name, if the current item is a node.
     const std::optional<NodeName>& selectedNode() const { return m_node; }
-    /// Switches to `page`, a SideBar::View value.
-    void showPage(int page);
+    /// Shows the Cluster tab instead if the source cannot fill `tab`.
+    void showTab(Tab tab);
     /// Switches to the Cluster page and focuses `pane`.
     void showPane(ClusterPane pane);
     void selectNode(const std::optional<NodeName>& name);
-    /// Shows the selected node's details in place of the node table.
+    /// Returns to the overview.
+    void clearSelection();
+    /// Opens the inspector, on another tab if the current one has none.
     void showDetails();
     /// Shows the node's row on the Cluster page, even if a filter hides it.
     void showNode(const NodeName& name);
-    /// Opens the Member views page at the cell that shows the state that `observer` reports for
+    /// Opens the Compare tab at the cell that shows the state that `observer` reports for
     /// `nodeName`.
     void showReportedState(const NodeName& nodeName, const std::optional<NodeName>& observer);
     void composeMessage(const NodeName& nodeName);
-    /// Opens the page that best explains the headline (the one-line cluster status) and selects the
-    /// affected nodes.
+    /// Inspects the headline's finding, beside the matrix that explains it, or else the overview.
     void showHeadlinePage();
     /// Shows the finding with this ID. Falls back to showHeadlinePage() if the finding no
     /// longer exists.
@@ -51,7 +53,7 @@ Q_SIGNALS:
 
 private:
     void addActions(WindowMenus& menus);
-    void showNodeTable();
+    void connectInspector();
     void connectPages();
     void connectTimeline();
     void connectSession();

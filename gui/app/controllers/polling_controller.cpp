@@ -9,11 +9,11 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/compare/compare_page.h"
+#include "gui/pages/findings/finding_card.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -36,9 +36,9 @@ PollingController::PollingController(SessionBridge& bridge, WindowMenus& menus,
       m_includeSkipped(m_banner->addButton("includeSkipped", tr("Include these nodes"))) {
     addActions(menus);
     SessionPages& pages = *widgets.pages;
-    connect(&pages.memberViews(), &MemberViewsPage::pollRequested, &bridge,
+    connect(&pages.compare(), &ComparePage::pollRequested, &bridge, &SessionBridge::pollNow);
+    connect(&pages.timeline().details(), &FindingCard::pollRequested, &bridge,
             &SessionBridge::pollNow);
-    connect(&pages.findings(), &FindingsPage::pollRequested, &bridge, &SessionBridge::pollNow);
     connect(m_resume, &QAction::triggered, &bridge,
             [&bridge] { bridge.setPolling({.paused = false}); });
     connect(m_includeSkipped, &QAction::triggered, &bridge, &SessionBridge::includeSkippedNodes);
@@ -99,10 +99,10 @@ void PollingController::refresh() {
         m_bridge.memberViews().isPolling() && m_bridge.isRunning() && blocked.isEmpty();
     SessionPages& pages = *m_widgets.pages;
     m_widgets.headline->setAcknowledgeDisabledReason(blocked);
-    pages.findings().setAcknowledgeDisabledReason(blocked);
-    pages.memberViews().setPollEnabled(polling);
-    pages.findings().setPollEnabled(polling);
-    pages.connectivity().setUnavailableReason(firstReason(
+    pages.timeline().details().setAcknowledgeDisabledReason(blocked);
+    pages.compare().setPollEnabled(polling);
+    pages.timeline().details().setPollEnabled(polling);
+    pages.compare().setUnavailableReason(firstReason(
         {blocked,
          reasonIf(!polling, tr("Connect to a cluster to measure connectivity between its nodes "
                                "with indirect probes.")),

@@ -13,12 +13,12 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
-#include "gui/pages/cluster/cluster_page.h"
-#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/console/message_composer.h"
-#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/findings/finding_card.h"
 #include "gui/pages/frame/session_pages.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -54,9 +54,9 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     });
     connect(&composer, &MessageComposer::sendRequested, this, &SendController::send);
     connect(&composer, &MessageComposer::unlockRequested, this, &SendController::applyRemedy);
-    connect(&parts.pages->connectivity(), &ConnectivityPage::measureRequested, this,
+    connect(&parts.pages->compare(), &ComparePage::measureRequested, this,
             &SendController::measureConnectivity);
-    connect(&parts.pages->findings(), &FindingsPage::measureRequested, this,
+    connect(&parts.pages->timeline().details(), &FindingCard::measureRequested, this,
             &SendController::measureConnectivity);
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this,
             &SendController::updateRecipients);
@@ -71,10 +71,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
             updateRecipients();
         }
     });
-    connect(&bridge, &SessionBridge::started, this, [this] {
-        m_widgets.pages->cluster().openConsole();
-        setSendingAllowed(false);
-    });
+    connect(&bridge, &SessionBridge::started, this, [this] { setSendingAllowed(false); });
     connect(&connections, &ConnectionController::started, &composer,
             [&composer](bool isSameCluster) {
                 if (!isSameCluster) {
@@ -124,10 +121,11 @@ std::optional<SendLock> SendController::findLock(events::Delivery method) const 
         if (!isDirectDelivery(method)) {
             return SendLock{tr("Join the cluster to send a broadcast."), Remedy::Join};
         }
-    } else if (state.kind != events::ConnectionState::Kind::Joined && !state.text.empty()) {
+    } else if (!status.isMember() && !state.text.empty()) {
         return SendLock{translatePhrase(state.text)};
-    } else if (m_connections.confirmationContext().livePeers == 0) {
-        return SendLock{tr("There are no other live nodes to send to.")};
+    } else if (state.kind == events::ConnectionState::Kind::Alone ||
+               m_connections.confirmationContext().livePeers == 0) {
+        return SendLock{tr("Sending needs a connected peer.")};
     }
     if (isProduction() && !m_allowSending->isChecked()) {
         return SendLock{tr("Sending is locked. Click “Allow sending” in the status bar."),

@@ -2,6 +2,7 @@
 
 #include <QFileInfo>
 #include <QPushButton>
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -12,13 +13,13 @@
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
@@ -26,21 +27,6 @@ namespace {
 constexpr int kButtonSwatch = 10;
 constexpr int kMaxClusterNameWidth = 200;
 constexpr int kMaxRecordedNameLength = 48;
-
-struct Badge {
-    int count = 0;
-    std::optional<Glyph> mark;
-};
-
-/// Counts the active incidents. Infos are counted only if there is no alarm.
-Badge makeFindingsBadge(const FindingsModel& findings) {
-    if (findings.headline().isAlarm()) {
-        return {findings.countBySeverity(diagnosis::Severity::Critical) +
-                    findings.countBySeverity(diagnosis::Severity::Warning),
-                severityGlyph(findings.headline().health())};
-    }
-    return findings.activeCount() > 0 ? Badge{findings.activeCount(), Glyph::Info} : Badge{};
-}
 
 }  // namespace
 
@@ -54,6 +40,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
       m_connections(connections),
       m_window(window) {
     window.setWindowIcon(applicationIcon());
+    onWidgetEvents(window, {QEvent::Resize}, [this] { refreshButton(); });
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
             &ClusterTitle::onStatusUpdated);
 }
@@ -93,7 +80,8 @@ void ClusterTitle::refreshButton() {
     const QColor color =
         status.isDemo() ? theme().series3 : clusterColor(m_connections.clusterProfile().color);
     QPushButton& button = m_widgets.toolBar->clusterButton();
-    button.setText(elideText(name(), button.font(), scaled(kMaxClusterNameWidth)));
+    const int width = std::min(scaled(kMaxClusterNameWidth), m_window.width() / 6);
+    button.setText(elideText(name(), button.font(), width));
     // Setting an icon lays out the whole window again.
     if (m_color != color) {
         m_color = color;
@@ -109,8 +97,6 @@ void ClusterTitle::refreshButton() {
 
 void ClusterTitle::onStatusUpdated() {
     const FindingsModel& findings = m_bridge.findings();
-    const Badge badge = makeFindingsBadge(findings);
-    m_widgets.sideBar->setBadge(SideBar::Findings, badge.count, badge.mark);
     const diagnosis::Health health = findings.headline().health();
     if (m_health != health) {
         m_health = health;

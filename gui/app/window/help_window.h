@@ -5,7 +5,7 @@
 #include <QString>
 #include <functional>
 
-#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/frame/tab.h"
 
 class QLineEdit;
 class QListWidget;
@@ -19,13 +19,13 @@ class HelpWindow final : public QDialog {
     Q_OBJECT
 
 public:
-    /// Additional topics, numbered after the values of SideBar::View.
-    enum Topic { StartPage = SideBar::ViewCount, Connecting, Confirmations, Demo, Lab };
+    /// Additional topics, numbered after the values of Tab.
+    enum Topic { StartPage = kTabs.size(), Connecting, Confirmations, Demo, Lab };
 
     explicit HelpWindow(QWidget* parent);
     /// Returns the help window of `window`, creating it on first use.
     static HelpWindow& forWindow(QWidget& window);
-    /// Shows the help for `page`, a SideBar::View or Topic value.
+    /// Shows the help for `page`, a Tab or Topic value.
     void showPage(int page);
 
 protected:
@@ -46,7 +46,7 @@ private:
     void styleHeadings();
     void highlightMatches(const QStringList& terms);
 
-    /// The first chapter describes the pages, in side bar order.
+    /// The first chapter describes the pages, in the order of the tabs.
     QList<Chapter> m_chapters;
     int m_page = 0;
     QLineEdit* m_search;

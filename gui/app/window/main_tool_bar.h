@@ -5,34 +5,40 @@
 
 class QLabel;
 class QPushButton;
+class QTabBar;
 class QToolButton;
 
 namespace swimscope::gui {
 
 class ConnectionController;
 class ModeSwitch;
-class NodeTableModel;
 class SessionStatus;
 
-/// Top tool bar, with the cluster menu, the mode switch, Disconnect and the node counts.
+/// Top tool bar, with the cluster menu, the mode switch, the tabs and Disconnect.
 class MainToolBar final : public QToolBar {
     Q_DECLARE_TR_FUNCTIONS(MainToolBar)
 
 public:
-    MainToolBar(NodeTableModel& nodes, const SessionStatus& status,
-                ConnectionController& connections, QWidget* parent);
+    MainToolBar(const SessionStatus& status, ConnectionController& connections, QWidget* parent);
     QPushButton& clusterButton() const { return *m_cluster; }
     /// Shows or hides the badge that marks a production cluster.
     void setProduction(bool isProduction);
 
     ModeSwitch* modeSwitch;
+    /// Indexed by Tab.
+    QTabBar* tabs;
+    QToolButton* learnButton;
     /// The owner of each action binds its button with bindButton().
     QToolButton* disconnectButton;
-    QToolButton* demoButton;
+    QToolButton* inspectorButton;
     QLabel* captureProgress;
     QToolButton* stopCaptureButton;
 
 private:
+    void makeTabs(QWidget* row);
+    /// In a narrow window, the buttons show icons.
+    void fitToWidth();
+
     QPushButton* m_cluster;
     QLabel* m_production;
 };

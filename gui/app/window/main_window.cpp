@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
+#include <QKeyEvent>
 #include <QMenu>
 #include <QTimer>
 
@@ -30,22 +31,21 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/lab/lab_window.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/pages/cluster/cluster_page.h"
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/new_cluster_dialog.h"
 #include "gui/pages/connect/welcome_page.h"
-#include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
-#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
-#include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/table_page.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/button_key_filter.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"
@@ -95,10 +95,10 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     m_recordings = new RecordingController(bridge, m_menus, m_widgets, *history, m_title,
                                            persistence == Persistence::Enabled, *this);
     if (persistence == Persistence::Enabled) {
-        m_appearance.restore(m_widgets.pages->cluster());
+        m_appearance.restore(*m_widgets.pages);
         m_connections.restore();
     }
-    connect(m_widgets.sideBar, &SideBar::lessonsRequested, m_widgets.welcome,
+    connect(m_widgets.toolBar->learnButton, &QToolButton::clicked, m_widgets.welcome,
             &WelcomePage::lessonsRequested);
     connect(&m_appearance, &WindowAppearance::restartRequested, this,
             &MainWindow::restartRequested);
@@ -111,9 +111,10 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
 void MainWindow::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         m_layout.setSessionVisible(true);
+        m_widgets.pages->cluster().showPane(ClusterPane::Nodes);
         if (!m_bridge.status().capabilities().isRealTime) {
-            m_navigator.selectNode(std::nullopt);
-            m_navigator.showPage(SideBar::Timeline);
+            m_widgets.pages->inspector().reset();
+            m_navigator.showTab(Tab::Timeline);
         }
     });
     connect(&m_bridge, &SessionBridge::timeChanged, this, &MainWindow::tick);
@@ -123,9 +124,9 @@ void MainWindow::connectSession() {
     connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &MainWindow::refresh);
     connect(&m_connections, &ConnectionController::started, this, [this](bool isSameCluster) {
         if (!isSameCluster) {
-            m_navigator.selectNode(std::nullopt);
+            m_widgets.pages->inspector().reset();
             m_widgets.pages->nodes().setFilter({});
-            m_navigator.showPage(SideBar::Cluster);
+            m_navigator.showTab(Tab::Cluster);
         }
         refresh();
     });
@@ -246,30 +247,27 @@ void MainWindow::addSessionActions() {
 void MainWindow::addPageActions() {
     using Section = WindowMenus::Section;
     const SessionPages& pages = *m_widgets.pages;
-    const auto noTable = [this, &pages] {
-        return firstReason({m_layout.noPagesReason(), reasonIf(pages.currentTablePage() == nullptr,
-                                                               tr("This page has no table"))});
-    };
+    const auto noPages = [this] { return m_layout.noPagesReason(); };
     m_menus.add(
         Section::Copy, {"actionCopyRows", tr("&Copy rows"), "", "copy"},
-        [&pages] { RowMenu::copyRows(*pages.currentTablePage(), RowMenu::CopyFormat::Text); },
-        noTable);
+        [&pages] { RowMenu::copyRows(pages.currentTablePage(), RowMenu::CopyFormat::Text); },
+        noPages);
     m_menus.add(
         Section::Copy, {"actionCopyJson", tr("Copy rows as &JSON"), "Ctrl+Shift+C"},
-        [&pages] { RowMenu::copyRows(*pages.currentTablePage(), RowMenu::CopyFormat::Json); },
-        noTable);
+        [&pages] { RowMenu::copyRows(pages.currentTablePage(), RowMenu::CopyFormat::Json); },
+        noPages);
     m_menus.add(
         Section::ExportPage, {"actionExportRows", tr("Export ta&ble…"), "Ctrl+E"},
         [this, &pages] {
-            exportRows(pages.currentTablePage()->exportRows(TablePage::RowScope::Visible),
+            exportRows(pages.currentTablePage().exportRows(TablePage::RowScope::Visible),
                        m_title.name(), *this, [this](const QString& done) {
                            m_widgets.status->showTemporaryMessage(done);
                        });
         },
-        noTable);
+        noPages);
     m_menus.add(
         Section::ExportPage, {"actionExportImage", tr("&Export as image…"), "Ctrl+Shift+E"},
-        [this] { exportImage(); }, [this] { return m_layout.noPagesReason(); });
+        [this] { exportImage(); }, noPages);
 }
 
 void MainWindow::connectAlerts(bool persistent) {
@@ -290,7 +288,7 @@ void MainWindow::connectAlerts(bool persistent) {
 void MainWindow::addHelpActions() {
     const auto section = WindowMenus::Section::Help;
     const auto page = [this] {
-        return m_layout.isSessionVisible() ? m_widgets.pages->currentIndex()
+        return m_layout.isSessionVisible() ? static_cast<int>(m_widgets.pages->currentTab())
                                            : static_cast<int>(HelpWindow::StartPage);
     };
     m_menus.add(section, {"actionHelp", tr("Swimscope &help"), "F1", "help"},
@@ -387,11 +385,9 @@ void MainWindow::tick() {
         m_widgets.details->tick(clock);
     }
     SessionPages& pages = *m_widgets.pages;
-    pages.selectionSummary().tick(clock);
     m_widgets.status->refresh();
-    pages.memberViews().tick(now);
-    pages.connectivity().tick(now);
-    pages.findings().tick(now);
+    pages.compare().tick(now);
+    pages.timeline().tick(now);
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
@@ -406,7 +402,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         lab->close();
     }
     if (m_persistence == Persistence::Enabled) {
-        m_appearance.save(m_widgets.pages->cluster());
+        m_appearance.save(*m_widgets.pages);
     }
     Q_EMIT closed();
 }
@@ -421,9 +417,13 @@ bool MainWindow::event(QEvent* event) {
     return done;
 }
 
-void MainWindow::resizeEvent(QResizeEvent* event) {
-    QMainWindow::resizeEvent(event);
-    m_layout.fitToWidth();
+/// A QShortcut would take Esc from the filter fields and from projector mode.
+void MainWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Cancel)) {
+        m_navigator.clearSelection();
+    } else {
+        QMainWindow::keyPressEvent(event);
+    }
 }
 
 /// Updates everything that depends on the session state.

@@ -41,7 +41,7 @@ public:
     /// Makes the start page list the possible nodes on this host whenever it is shown or activated.
     void watchLocalListeners();
     LabController& lab() { return m_lab; }
-    void showView(int view) { m_navigator.showPage(view); }
+    void showTab(Tab tab) { m_navigator.showTab(tab); }
     void selectNode(const std::optional<NodeName>& name) { m_navigator.selectNode(name); }
     /// Refreshes all time-dependent text.
     void tick();
@@ -58,7 +58,7 @@ Q_SIGNALS:
 protected:
     void closeEvent(QCloseEvent* event) override;
     bool event(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     void connectSession();

@@ -16,16 +16,14 @@
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/theme.h"
 
 namespace swimscope::gui {
 namespace {
 
-/// File name of each page's screenshot, indexed by SideBar::View.
-constexpr const char* kPageFiles[] = {"cluster",      "timeline", "findings", "member-views",
-                                      "connectivity", "state",    "packets"};
-static_assert(std::size(kPageFiles) == SideBar::ViewCount);
+/// File name of each page's screenshot, indexed by Tab.
+constexpr const char* kPageFiles[] = {"cluster", "timeline", "compare", "packets"};
+static_assert(std::size(kPageFiles) == kTabs.size());
 
 constexpr int kEventLines = 20;
 constexpr std::chrono::milliseconds kRetryInterval{500};
@@ -120,7 +118,7 @@ void ScreenshotTour::start() {
 
 void ScreenshotTour::runScenario() {
     // A remote session captures packets only after the Packets page has been opened.
-    m_window.showView(SideBar::Packets);
+    m_window.showTab(Tab::Packets);
     session::DemoCluster* demo = m_bridge.demoCluster();
     // Send nothing to a real cluster.
     if (demo == nullptr) {
@@ -172,10 +170,10 @@ void ScreenshotTour::captureTheme(const QString& theme) {
     m_window.activateWindow();
     processEventsFor();
     for (std::size_t page = 0; page < std::size(kPageFiles); ++page) {
-        m_window.showView(static_cast<SideBar::View>(page));
+        m_window.showTab(kTabs[page]);
         capture(QStringLiteral("%1-%2").arg(QLatin1String(kPageFiles[page]), theme));
     }
-    m_window.showView(SideBar::Cluster);
+    m_window.showTab(Tab::Cluster);
     // Use an empty profile store, so that the user's profiles do not appear in screenshots.
     const QTemporaryDir empty;
     ProfileStore profiles(empty.path());

@@ -12,6 +12,8 @@
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/pages/cluster/cluster_page.h"
+#include "gui/pages/frame/session_pages.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/confirm_dialog.h"
@@ -155,8 +157,8 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
         within(m_window.y(), available.top(), available.bottom() + 1 - m_window.height()));
 }
 
-void WindowAppearance::restore(ClusterPage& cluster) {
-    NodesPane& nodes = cluster.nodes();
+void WindowAppearance::restore(SessionPages& pages) {
+    NodesPane& nodes = pages.nodes();
     const QSettings settings;
     restrictToOwner(settings);
     Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
@@ -168,11 +170,12 @@ void WindowAppearance::restore(ClusterPage& cluster) {
     }
     nodes.traits().filterBar->setHistory(
         settings.value(QStringLiteral("nodes/filters")).toStringList());
-    cluster.restoreLayout(settings.value(QStringLiteral("window/panes")).toMap());
+    pages.inspector().restoreLayout(settings.value(QStringLiteral("window/inspector")).toMap());
+    pages.cluster().restoreLayout(settings.value(QStringLiteral("window/panes")).toMap());
 }
 
-void WindowAppearance::save(const ClusterPage& cluster) const {
-    NodesPane& nodes = cluster.nodes();
+void WindowAppearance::save(SessionPages& pages) const {
+    NodesPane& nodes = pages.nodes();
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
     settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
@@ -180,7 +183,8 @@ void WindowAppearance::save(const ClusterPage& cluster) const {
     settings.setValue(QStringLiteral("nodes/columns"), nodes.table().columnStates());
     settings.setValue(QStringLiteral("nodes/filters"),
                       dropLinesWithKeys(nodes.traits().filterBar->history()));
-    settings.setValue(QStringLiteral("window/panes"), cluster.saveLayout());
+    settings.setValue(QStringLiteral("window/panes"), pages.cluster().saveLayout());
+    settings.setValue(QStringLiteral("window/inspector"), pages.inspector().saveLayout());
     // Version 0.4.0 saved command lines, which can contain payloads.
     settings.remove(QStringLiteral("console"));
     restrictToOwner(settings);

@@ -6,7 +6,7 @@ class QMainWindow;
 
 namespace swimscope::gui {
 
-class ClusterPage;
+class SessionPages;
 class Translator;
 class WindowMenus;
 
@@ -18,8 +18,8 @@ class WindowAppearance final : public QObject {
 public:
     WindowAppearance(WindowMenus& menus, const Translator& translator, QMainWindow& window);
 
-    void restore(ClusterPage& cluster);
-    void save(const ClusterPage& cluster) const;
+    void restore(SessionPages& pages);
+    void save(SessionPages& pages) const;
 
 Q_SIGNALS:
     void restartRequested();

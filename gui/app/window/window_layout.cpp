@@ -10,23 +10,10 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
-#include "gui/pages/cluster/cluster_page.h"
-#include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
-#include "gui/pages/nodes/nodes_pane.h"
-#include "gui/pages/nodes/selection_summary.h"
 #include "gui/widgets/style/projector_style.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-namespace {
-
-/// Window width, in pixels at normal zoom, below which the layout hides long labels.
-constexpr int kCompactWidth = 1100;
-
-}  // namespace
-
 WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMainWindow& window)
     : QObject(&window),
       m_widgets(parts),
@@ -38,9 +25,6 @@ WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMain
     connect(m_exitProjectorShortcut, &QShortcut::activated, this,
             [this] { setProjectorMode(false); });
     addActions();
-    connect(&parts.pages->nodes(), &NodesPane::showingDetailsChanged, this,
-            &WindowLayout::updateSelectionSummary);
-    connect(&Zoom::instance(), &Zoom::changed, this, &WindowLayout::fitToWidth);
 }
 
 void WindowLayout::addActions() {
@@ -65,24 +49,7 @@ void WindowLayout::setSessionVisible(bool visible) {
     m_widgets.centralStack->setCurrentIndex(visible ? 1 : 0);
     m_widgets.bannerBar->setVisible(visible);
     m_widgets.toolBar->setVisible(visible && !m_isProjectorMode);
-    m_widgets.sideToolBar->setVisible(visible && !m_isProjectorMode);
-    updateSelectionSummary();
     Q_EMIT sessionVisibilityChanged();
-}
-
-/// Shows the one-line summary of the selected node unless the page already shows that information.
-void WindowLayout::updateSelectionSummary() {
-    m_widgets.pages->selectionSummary().setDetailsOpen(m_isProjectorMode ||
-                                                       m_widgets.pages->nodes().isShowingDetails());
-}
-
-void WindowLayout::fitToWidth() {
-    const bool compact = m_window.width() < scaled(kCompactWidth);
-    if (m_widgets.sideBar->isCompact() == compact) {
-        return;
-    }
-    m_widgets.sideBar->setCompact(compact);
-    m_widgets.pages->cluster().setCompact(compact);
 }
 
 void WindowLayout::setProjectorMode(bool on) {

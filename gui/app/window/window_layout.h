@@ -11,8 +11,7 @@ namespace swimscope::gui {
 class WindowMenus;
 class WindowWidgets;
 
-/// Controls which parts of the window are visible, based on the current page, the window width,
-/// user preferences and projector mode.
+/// Controls which parts of the window are visible, based on the session and projector mode.
 class WindowLayout final : public QObject {
     Q_OBJECT
 
@@ -25,9 +24,6 @@ public:
     void setSessionVisible(bool visible);
     /// Returns why actions on the session pages are disabled, or an empty string.
     QString noPagesReason() const;
-    /// Switches between the compact and normal layout after the width or zoom changes.
-    void fitToWidth();
-
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
     /// and the time controls.
     void setProjectorMode(bool on);
@@ -40,7 +36,6 @@ Q_SIGNALS:
 private:
     void addActions();
     void setFullScreen(bool on);
-    void updateSelectionSummary();
 
     const WindowWidgets& m_widgets;
     WindowMenus& m_menus;

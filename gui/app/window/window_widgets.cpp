@@ -5,6 +5,7 @@
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QToolBar>
+#include <QToolButton>
 
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/bridge/session_bridge.h"
@@ -12,10 +13,10 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/notice_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -36,14 +37,13 @@ void addFixedToolBar(QMainWindow& window, Qt::ToolBarArea area, QToolBar* bar,
 
 WindowWidgets::WindowWidgets(QMainWindow& window, SessionBridge& bridge,
                              ConnectionController& connections) {
-    toolBar = new MainToolBar(bridge.nodes(), bridge.status(), connections, &window);
+    toolBar = new MainToolBar(bridge.status(), connections, &window);
     addFixedToolBar(window, Qt::TopToolBarArea, toolBar, QStringLiteral("mainToolBar"));
     centralStack = makeWidget<QStackedWidget>(&window, QStringLiteral("middle"));
     makeWindowBars(window, bridge);
     makeCentralWidget(window, bridge);
     toolBar->setAccessibleName(tr("Toolbar"));
     bannerBar->setAccessibleName(tr("Connection status"));
-    sideToolBar->setAccessibleName(tr("Navigation"));
 }
 
 void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
@@ -51,13 +51,8 @@ void WindowWidgets::makeWindowBars(QMainWindow& window, SessionBridge& bridge) {
     bannerBar = new QToolBar(&window);
     addFixedToolBar(window, Qt::TopToolBarArea, bannerBar, QStringLiteral("stripBar"));
     headline = new HeadlineBar(bridge.findings());
-    notices = new NoticeBar(headline, *centralStack);
+    notices = new NoticeBar(headline, bridge.findings(), window);
     bannerBar->addWidget(notices);
-    sideToolBar = new QToolBar(&window);
-    addFixedToolBar(window, Qt::LeftToolBarArea, sideToolBar, QStringLiteral("sideBarMenu"));
-    sideBar = new SideBar(sideToolBar);
-    sideBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
-    sideToolBar->addWidget(sideBar);
     status = new StatusLine(bridge.status(), &window);
     QStatusBar& statusBar = *window.statusBar();
     statusBar.setObjectName(QStringLiteral("statusBar"));
@@ -77,6 +72,8 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     centralStack->addWidget(pages);
     details = &pages->nodes().details();
     details->setHistory(bridge.history());
+    demoButton = makeToolButton(pages, QStringLiteral("demoButton"), Qt::ToolButtonTextOnly);
+    pages->nodes().traits().filterBar->addTrailingWidget(demoButton);
     setTabOrderFromLayout(*centralStack);
     window.setCentralWidget(centralStack);
 }

@@ -5,6 +5,7 @@
 class QMainWindow;
 class QStackedWidget;
 class QToolBar;
+class QToolButton;
 class QWidget;
 
 namespace swimscope::gui {
@@ -18,7 +19,6 @@ class NodeDetailsView;
 class SessionBridge;
 class SessionPages;
 class StatusLine;
-class SideBar;
 class WelcomePage;
 
 /// Creates, positions and names the main window's widgets. Visibility and behavior are handled by
@@ -36,14 +36,13 @@ public:
     QToolBar* bannerBar;
     NoticeBar* notices;
     HeadlineBar* headline;
-    /// Page navigation on the left.
-    QToolBar* sideToolBar;
-    SideBar* sideBar;
     /// Central widget: the start page or the session pages.
     QStackedWidget* centralStack;
     WelcomePage* welcome;
     SessionPages* pages;
     NodeDetailsView* details;
+    /// In the bar above the nodes.
+    QToolButton* demoButton;
     StatusLine* status;
 
 private:

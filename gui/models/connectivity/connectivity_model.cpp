@@ -69,13 +69,7 @@ void ConnectivityModel::addMeasurement(const events::FeedRecord& report,
     m_members.insert({from, to});
     m_lastResultTimes[from] = m_lastResultTimes[to] = link.at;
     m_failure = {};
-    const auto [slot, inserted] = m_links.try_emplace(pairKey(from, to));
-    if (!inserted && slot->second.verdict == Verdict::HelperUnresponsive) {
-        --m_untestedPairCount;
-    }
-    if (link.verdict == Verdict::HelperUnresponsive) {
-        ++m_untestedPairCount;
-    }
+    const auto slot = m_links.try_emplace(pairKey(from, to)).first;
     // Only some failed probes are followed by a one-way test. As in the diagnosis, its result
     // applies until a probe succeeds.
     if (!link.delivers.has_value() && !isReachable(link)) {
@@ -129,9 +123,6 @@ void ConnectivityModel::removeDepartedNodes(base::WallTime now,
     };
     std::erase_if(m_links, isDeparted);
     std::erase_if(m_failedPairs, [this](std::uint64_t key) { return !m_links.contains(key); });
-    m_untestedPairCount = std::ranges::count_if(m_links, [](const auto& entry) {
-        return entry.second.verdict == Verdict::HelperUnresponsive;
-    });
     for (const std::uint32_t id : departed) {
         m_ids.erase(m_names[id]);
         m_members.erase(id);
@@ -148,22 +139,21 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
     int unmeasured = 0;
     for (const diagnosis::MemberStatus& member : status.members) {
         const auto known = m_ids.find(std::string(member.name()));
-        const bool isNewPeer = member.joinedAt() && member.verdict() == diagnosis::Verdict::Alive &&
-                               !member.isSwimscopeNode();
+        const bool isLivePeer =
+            member.verdict() == diagnosis::Verdict::Alive && !member.isSwimscopeNode();
         const bool isMeasured = known != m_ids.end() && m_members.contains(known->second);
-        if (isNewPeer && !isMeasured) {
+        if (isLivePeer && !isMeasured) {
             ++unmeasured;
         }
         if (known == m_ids.end()) {
             continue;
         }
-        const bool ended = member.verdict() == diagnosis::Verdict::Dead ||
-                           member.verdict() == diagnosis::Verdict::Left;
+        const MemberState state = member.nodeVerdict().state();
         Availability nodeInfo;
-        if (member.history()->currentAbsence || ended) {
-            nodeInfo.downSince = clock.toWallTime(member.history()->currentAbsence
-                                                      ? member.history()->currentAbsence->from
-                                                      : member.verdictSince());
+        nodeInfo.isDown = state == MemberState::Dead || state == MemberState::Left;
+        if (const auto& absence = member.history()->currentAbsence) {
+            nodeInfo.silentSince = clock.toWallTime(absence->from);
+            nodeInfo.isDown |= state == MemberState::Suspect;
         }
         if (status.connectionLostSince) {
             nodeInfo.failuresValidFrom = base::WallTime::max();
@@ -172,6 +162,12 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
         }
         if (nodeInfo != Availability()) {
             availability.emplace(known->second, nodeInfo);
+        }
+    }
+    // The results of a node outlast its entry in the status.
+    for (const auto& [id, nodeInfo] : m_availability) {
+        if (nodeInfo.isDown && status.find(m_names[id]) == nullptr) {
+            availability.emplace(id, nodeInfo);
         }
     }
     const bool countChanged = std::exchange(m_unmeasuredNodes, unmeasured) != unmeasured;
@@ -191,12 +187,15 @@ LinkFreshness ConnectivityModel::freshness(std::uint32_t from, std::uint32_t to,
             continue;
         }
         const Availability& nodeInfo = known->second;
-        if (nodeInfo.downSince && link.at < *nodeInfo.downSince) {
-            return LinkFreshness::BeforeNodeDown;
+        if (nodeInfo.isDown) {
+            return LinkFreshness::NodeDown;
+        }
+        if (nodeInfo.silentSince && link.at < *nodeInfo.silentSince) {
+            result = LinkFreshness::Outdated;
         }
         if (!isReachable(link) && nodeInfo.failuresValidFrom &&
             link.at <= *nodeInfo.failuresValidFrom) {
-            result = LinkFreshness::DuringOutage;
+            result = LinkFreshness::Outdated;
         }
     }
     return result;
@@ -205,6 +204,24 @@ LinkFreshness ConnectivityModel::freshness(std::uint32_t from, std::uint32_t to,
 LinkFreshness ConnectivityModel::freshness(int from, int to) const {
     return freshness(m_order[static_cast<std::size_t>(from)], m_order[static_cast<std::size_t>(to)],
                      *link(from, to));
+}
+
+bool ConnectivityModel::isDown(int at) const {
+    const auto known = m_availability.find(m_order[static_cast<std::size_t>(at)]);
+    return known != m_availability.end() && known->second.isDown;
+}
+
+bool ConnectivityModel::isTested(std::uint32_t from, std::uint32_t to,
+                                 const LinkMeasurement* link) const {
+    return link != nullptr && link->verdict != Verdict::HelperUnresponsive &&
+           freshness(from, to, *link) == LinkFreshness::Current;
+}
+
+qint64 ConnectivityModel::measuredPairCount() const {
+    return std::ranges::count_if(m_links, [this](const auto& entry) {
+        return isTested(static_cast<std::uint32_t>(entry.first >> 32),
+                        static_cast<std::uint32_t>(entry.first), &entry.second);
+    });
 }
 
 bool ConnectivityModel::handleResult(const events::CommandResult& result) {
@@ -250,7 +267,6 @@ void ConnectivityModel::beginJump() {
 void ConnectivityModel::clearLinks() {
     m_links.clear();
     m_members.clear();
-    m_untestedPairCount = 0;
     m_failedPairs.clear();
     m_failure = {};
 }
@@ -321,11 +337,6 @@ void ConnectivityModel::rebuildFailedProbes() {
 }
 
 std::vector<TestedLink> ConnectivityModel::listTestedLinks() const {
-    const auto isTested = [this](std::uint32_t from, std::uint32_t to,
-                                 const LinkMeasurement* link) {
-        return link != nullptr && link->verdict != Verdict::HelperUnresponsive &&
-               freshness(from, to, *link) == LinkFreshness::Current;
-    };
     std::vector<TestedLink> links;
     for (const auto& [key, forward] : m_links) {
         const auto from = static_cast<std::uint32_t>(key >> 32);
@@ -373,7 +384,8 @@ ExportTable ConnectivityModel::exportRows(const QList<int>& targets) const {
     std::vector<Pair> pairs;
     for (int from = 0; from < nodeCount(); ++from) {
         for (const int to : targets) {
-            if (const LinkMeasurement* measured = link(from, to)) {
+            const LinkMeasurement* measured = link(from, to);
+            if (measured != nullptr && freshness(from, to) == LinkFreshness::Current) {
                 pairs.push_back({nodeNameAt(from), nodeNameAt(to), *measured});
             }
         }

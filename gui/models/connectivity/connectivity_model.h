@@ -30,12 +30,11 @@ struct LinkMeasurement {
 /// Whether a link measurement still reflects the current state.
 enum class LinkFreshness {
     Current,
-    /// One of the two nodes has since stopped responding, died or left, so the result is only
-    /// historical.
-    BeforeNodeDown,
-    /// The probe failed while one of the two nodes, or this host, was unreachable. The failure
-    /// therefore does not show whether the link itself works.
-    DuringOutage,
+    /// One of the two nodes is down, so the pair has no link.
+    NodeDown,
+    /// One of the two nodes has stopped responding since the probe, or the probe failed while a
+    /// node or this host was unreachable. The result does not show whether the link works.
+    Outdated,
 };
 
 /// A direction whose latest probe failed. Only a finding states whether the link is at fault.
@@ -92,6 +91,8 @@ public:
     std::vector<int> groupBreaks() const;
     /// Returns true while the member views form several groups.
     bool isPartitioned() const { return !m_groupByName.empty(); }
+    /// Returns true if the node is dead, has left, or is suspect and does not respond.
+    bool isDown(int at) const;
     /// Returns null if the pair has not been measured.
     const LinkMeasurement* link(int from, int to) const;
     /// Returns whether the pair's result is still current. The pair must have been measured.
@@ -100,16 +101,11 @@ public:
     const std::vector<FailedProbe>& failedProbes() const { return m_failedProbes; }
     /// Returns each pair once, in no particular order.
     std::vector<TestedLink> listTestedLinks() const;
-    qint64 measuredPairCount() const {
-        return static_cast<qint64>(m_links.size()) - m_untestedPairCount;
-    }
-    /// Returns the number of pairs that could not be tested because the source node did not
-    /// respond.
-    qint64 untestedPairCount() const { return m_untestedPairCount; }
-    /// Returns the number of live nodes that joined after the session began and are not part of the
-    /// measurement.
+    /// Returns the number of directions that have a current result.
+    qint64 measuredPairCount() const;
+    /// Returns the number of live peers that are not part of the measurement.
     int unmeasuredNodeCount() const { return m_unmeasuredNodes; }
-    /// Exports the measurements of the given targets, with one record per pair.
+    /// Exports the current measurements of the given targets, with one record per pair.
     ExportTable exportRows(const QList<int>& targets) const;
 
     static constexpr std::size_t kMaxFailedProbes = 1000;
@@ -124,6 +120,8 @@ private:
     bool updateAvailability(const WallClock& clock, const diagnosis::ClusterStatus& status);
     LinkFreshness freshness(std::uint32_t from, std::uint32_t to,
                             const LinkMeasurement& link) const;
+    /// Returns true if `link` is a current result of a probe that the source node performed.
+    bool isTested(std::uint32_t from, std::uint32_t to, const LinkMeasurement* link) const;
     /// Returns false if the partition groups have not changed.
     bool updateGroups(const diagnosis::ClusterStatus& status);
     /// Returns the node's partition group and its name. Nodes without a group come last.
@@ -138,14 +136,14 @@ private:
     std::vector<std::uint32_t> m_freeIds;
     std::unordered_map<std::string, std::uint32_t> m_ids;
     std::unordered_map<std::uint64_t, LinkMeasurement> m_links;
-    qint64 m_untestedPairCount = 0;
     std::optional<swim::CommandId> m_commandId;
     base::Phrase m_failure;
-    /// Outage times of one node. `downSince` is when the node went
-    /// down. Probes of the node that failed before `failuresValidFrom` are attributed to an outage
-    /// rather than to a broken link.
+    /// Outage times of one node. `silentSince` is when the node stopped
+    /// responding. Probes of the node that failed before `failuresValidFrom` are attributed to an
+    /// outage rather than to a broken link.
     struct Availability {
-        std::optional<base::WallTime> downSince;
+        bool isDown = false;
+        std::optional<base::WallTime> silentSince;
         std::optional<base::WallTime> failuresValidFrom;
         bool operator==(const Availability&) const = default;
     };

@@ -12,8 +12,6 @@ namespace {
 /// Limits on the observed time in a range that fits the recording.
 constexpr base::Duration kMinFittedLength = std::chrono::seconds(1);
 constexpr base::Duration kMaxFittedLength = std::chrono::hours(24);
-/// Time after a diagnosis within which the member lists show the fault too.
-constexpr base::Duration kFaultSpreadTime = std::chrono::seconds(15);
 
 }  // namespace
 
@@ -67,15 +65,17 @@ void HistoryModel::goLive() {
     }
 }
 
-void HistoryModel::seekToFinding(const std::string& id) {
+std::optional<base::WallTime> HistoryModel::findDetectionTime(const std::string& id) const {
     const auto span = std::ranges::find(m_outline->findings, id,
                                         [](const auto& other) { return other.finding.id; });
     if (span == m_outline->findings.end()) {
-        seek(base::WallTime::max());
-        return;
+        return std::nullopt;
     }
-    const base::Duration rest = span->time.until - span->detectedAt;
-    seek(span->detectedAt + std::clamp<base::Duration>(rest / 2, {}, kFaultSpreadTime));
+    return span->detectedAt;
+}
+
+void HistoryModel::seekToFinding(const std::string& id) {
+    seek(findDetectionTime(id).value_or(base::WallTime::max()));
 }
 
 bool HistoryModel::revealCursor() {

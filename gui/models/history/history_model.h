@@ -46,14 +46,15 @@ public:
     const SummaryRef& summary() const { return m_summary; }
     /// Returns the observed periods and findings of the whole recording. Never null.
     const SummaryRef& outline() const { return m_outline; }
+    /// Returns the first instant whose replay has the finding, or nullopt if it is not recorded.
+    std::optional<base::WallTime> findDetectionTime(const std::string& id) const;
     /// Returns the node whose RTTs are loaded, and its RTTs in a recent range().
     const std::optional<NodeName>& focusedNode() const { return m_focusedNode; }
     const std::vector<recording::RttRollup>& focusedNodeRtt() const { return m_focusedNodeRtt; }
 
     /// Moves all pages to `time`, clamped to the recording, and scrolls the range to include it.
     void seek(base::WallTime time);
-    /// Seeks to an instant at which a finding has its title and the pages show its fault, which is
-    /// later than its start. Seeks to the end if the finding has not been recorded yet.
+    /// Seeks to findDetectionTime(), or to the end if the finding has not been recorded yet.
     void seekToFinding(const std::string& id);
     /// Returns to the live session, or to the end of a file, and makes the range follow it. A zoom
     /// into the past ends.

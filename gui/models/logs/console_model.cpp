@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/models/common/saturating.h"
+#include "engine/events/feed_digest.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/message_draft.h"
 
@@ -23,14 +24,16 @@ ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
     return isFinding ? ConsoleModel::Findings : ConsoleModel::Nodes;
 }
 
-/// Adds the note to the details, because the Console shows no separate column for it.
+/// Adds the type, the note and the call to the details, because the Console has no columns for
+/// them.
 QString describeConsoleCell(const ConsoleRow& row, int column) {
     if (column == ConsoleRow::Time) {
         return TextFormat::dateAndTime(row.time());
     }
     QStringList lines{row.text(column)};
     if (column == ConsoleRow::Detail) {
-        lines << row.text(ConsoleRow::Note);
+        lines << row.text(ConsoleRow::Note) << row.text(ConsoleRow::Kind)
+              << row.text(ConsoleRow::Call);
     }
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -43,18 +46,6 @@ events::MessageRef limitPayload(const events::MessageRef& message) {
     auto truncated = std::make_shared<events::MessageRecord>(*message);
     truncated->truncatePayload(ConsoleModel::kMaxPayloadBytes);
     return truncated;
-}
-
-/// Returns `update` with the longer of the two payloads, because a full queue truncates updates.
-events::MessageRef keepLongerPayload(const events::MessageRef& update,
-                                     const events::MessageRecord& earlier) {
-    if (update->omitted <= earlier.omitted) {
-        return update;
-    }
-    auto merged = std::make_shared<events::MessageRecord>(*update);
-    merged->payload = earlier.payload;
-    merged->omitted = earlier.omitted;
-    return merged;
 }
 
 }  // namespace
@@ -96,6 +87,31 @@ events::MessageRef ConsoleModel::message(int row) const {
     return row >= 0 && row < rowCount() ? at(row).message() : nullptr;
 }
 
+QString ConsoleModel::nodeLabel(const std::string& node) const {
+    return labelNode(NodeName(node), m_status.get());
+}
+
+QString ConsoleModel::describeSubject(const ConsoleRow& row) const {
+    if (row.entry() && row.entry()->kind == events::JournalKind::ClusterJoined) {
+        return tr("Local node");
+    }
+    const NodeNames nodes = row.nodes();
+    if (nodes.size() > 1) {
+        return ConsoleRow::tr("%n node(s)", nullptr, static_cast<int>(nodes.size()));
+    }
+    QString text = row.text(ConsoleRow::Node);
+    if (row.message() && text == TextFormat::placeholder()) {
+        return row.text(ConsoleRow::Kind);
+    }
+    if (nodes.isEmpty()) {
+        return text;
+    }
+    if (row.entry() && row.entry()->identity) {
+        return labelNode(nodes.first(), row.entry()->identity->address());
+    }
+    return labelNode(nodes.first(), m_status.get());
+}
+
 std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(
     const events::MessageRecord& broadcast) const {
     if (broadcast.delivery != events::Delivery::Broadcast || !broadcast.isOutgoing()) {
@@ -105,6 +121,12 @@ std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(
         return std::nullopt;
     }
     NodeNames nodes = listUnknownRecipients(broadcast);
+    nodes.removeIf([this](const NodeName& node) {
+        const diagnosis::MemberStatus* member =
+            m_status ? m_status->find(node.wireBytes()) : nullptr;
+        return m_status &&
+               (member == nullptr || !wire::isLiveState(diagnosis::toNodeState(member->verdict())));
+    });
     for (auto line = m_messages.lines.rbegin(); line != m_messages.lines.rend(); ++line) {
         const events::MessageRef later = line->content.message();
         if (later->id == broadcast.id) {
@@ -148,6 +170,8 @@ void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
             hasMessages = true;
         } else if (const auto* latest = record.as<events::JournalHistory>()) {
             history = latest;
+        } else if (const auto* update = record.as<events::StatusUpdate>()) {
+            m_status = update->status;
         }
     }
     showLines(added);
@@ -200,7 +224,7 @@ void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added, 
         added.push_back(line);
         return;
     }
-    latest = keepLongerPayload(latest, *line->content.message());
+    latest = events::keepLongerPayload(latest, *line->content.message());
     const std::size_t bytes = latest->memoryUsage();
     m_messages.bytes = m_messages.bytes - line->bytes + bytes;
     line->bytes = bytes;
@@ -222,23 +246,19 @@ void ConsoleModel::setHistory(const events::JournalHistory& history) {
 }
 
 void ConsoleModel::announceMessages(const Lines& added) {
-    std::size_t received = 0;
     for (const Line* line : added) {
         const events::MessageRef record = line->content.message();
-        if (!record) {
+        if (!record || !record->isOutgoing()) {
             continue;
         }
         // An update can restore a discarded row, which has already been announced.
         if (record->isUpdate && m_messages.discarded > 0) {
             continue;
         }
-        if (!record->isOutgoing()) {
-            ++received;
-        } else if (const int row = findRow(line->position); row >= 0) {
+        if (const int row = findRow(line->position); row >= 0) {
             Q_EMIT sentMessageAdded(row);
         }
     }
-    setUnreadCount(addSaturating(m_unread, received));
 }
 
 void ConsoleModel::discardOldest(Log& log, int maxLines, std::size_t maxBytes) {
@@ -261,6 +281,7 @@ void ConsoleModel::discardOldest(Log& log, int maxLines, std::size_t maxBytes) {
 void ConsoleModel::clear() {
     beginResetModel();
     m_rows.clear();
+    m_status.reset();
     m_history.clear();
     m_entries = {};
     m_routine = {};
@@ -269,7 +290,6 @@ void ConsoleModel::clear() {
     m_lastPosition = {};
     m_clockOffsetSeconds.reset();
     endResetModel();
-    setUnreadCount(0);
 }
 
 FilterError ConsoleModel::setFilter(const QString& text) {
@@ -299,11 +319,14 @@ int ConsoleModel::totalCount() const {
                             m_messages.lines.size());
 }
 
-void ConsoleModel::setUnreadCount(int count) {
-    if (m_unread != count) {
-        m_unread = count;
-        Q_EMIT unreadChanged();
+/// Lets the user search for the address that replaces a generated name.
+bool ConsoleModel::matchesAddress(const ConsoleRow& row, const FilterTerm& term) const {
+    // Looking up the label of every row would slow down other searches.
+    if (!term.token.value.contains(u'.') && !term.token.value.contains(u':')) {
+        return false;
     }
+    return term.field.value_or(ConsoleRow::Node) == ConsoleRow::Node &&
+           term.matchesText(describeSubject(row));
 }
 
 bool ConsoleModel::isShown(const Line& line) const {
@@ -314,8 +337,9 @@ bool ConsoleModel::isShown(const Line& line) const {
     if (!isUrgent && m_hiddenGroups.contains(findConsoleGroup(row))) {
         return false;
     }
-    return m_range.contains(row.time()) &&
-           m_filter.matches([&row](const FilterTerm& term) { return row.matches(term); });
+    return m_range.contains(row.time()) && m_filter.matches([&](const FilterTerm& term) {
+        return row.matches(term) || matchesAddress(row, term);
+    });
 }
 
 int ConsoleModel::lowerBound(const Position& position) const {

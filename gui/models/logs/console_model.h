@@ -42,6 +42,10 @@ public:
     const ConsoleRow& at(int row) const { return m_rows[static_cast<std::size_t>(row)]->content; }
     /// Returns null for an entry or an invalid row.
     events::MessageRef message(int row) const;
+    /// Returns the name of a node, or its address if the name is a generated ID.
+    QString nodeLabel(const std::string& node) const;
+    /// Returns what a row is about: a node, a number of nodes, or the kind of a gossiped message.
+    QString describeSubject(const ConsoleRow& row) const;
     /// Returns a reliable message to the nodes without evidence of a finished broadcast, except
     /// those to which the payload has since been sent over TCP.
     std::optional<OutgoingMessage> makeFollowUp(const events::MessageRecord& broadcast) const;
@@ -64,12 +68,8 @@ public:
     std::uint64_t discardedCount() const { return m_entries.discarded + m_messages.discarded; }
     /// Returns the number of rows from the events::JournalHistory, which has no messages.
     std::size_t historyCount() const { return m_history.size(); }
-    /// Returns the number of peers' messages that the user has not seen.
-    int unreadCount() const { return m_unread; }
-    void setUnreadCount(int count);
 
 Q_SIGNALS:
-    void unreadChanged();
     /// Emitted after a batch has added or updated a message, even a hidden one.
     void messagesChanged();
     /// Emitted for each new row of an outgoing message.
@@ -107,6 +107,7 @@ private:
     void announceMessages(const Lines& added);
     void discardOldest(Log& log, int maxLines, std::size_t maxBytes);
 
+    bool matchesAddress(const ConsoleRow& row, const FilterTerm& term) const;
     bool isShown(const Line& line) const;
     int lowerBound(const Position& position) const;
     int findRow(const Position& position) const;
@@ -118,6 +119,8 @@ private:
     void rebuildRows();
     void rearrange(const std::function<void()>& change);
 
+    /// The source of the addresses in labels. Can be null.
+    diagnosis::ClusterStatusRef m_status;
     std::deque<Line> m_history;
     Log m_entries;
     Log m_routine;
@@ -132,7 +135,6 @@ private:
     Filter m_filter;
     std::set<Group> m_hiddenGroups{Routine};
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
-    int m_unread = 0;
 };
 
 }  // namespace swimscope::gui

@@ -66,5 +66,11 @@ NodeNames listUnknownRecipients(const events::MessageRecord& message);
 /// Returns true if views show the transmissions of `message` instead of its recipients. For a
 /// direct send that no peer has repeated, the recipients have the stronger evidence.
 bool hasSpread(const events::MessageRecord& message);
+/// Returns true if `message` was meant for several nodes, as far as the record shows.
+bool hasSeveralRecipients(const events::MessageRecord& message);
+/// Returns "Sent to 5 of 6" or "Confirmed by 5 of 6".
+QString formatReach(const events::MessageRecord& message);
+/// Returns the time since the first transmission, such as "+210 ms".
+QString formatElapsed(const events::Transmission& transmission);
 
 }  // namespace swimscope::gui

@@ -17,18 +17,19 @@ int countGridRows(qsizetype items, int columns) {
     return static_cast<int>((items + columns - 1) / columns);
 }
 
-/// Columns of equal width below the center, which is a heading in these forms.
+/// Columns of equal width below a row for the local node.
 class MapCardGrid {
 public:
     MapCardGrid(const MapSnapshot& map, const MapMetrics& metrics)
         : m_area(QRectF({}, metrics.size)
-                     .adjusted(kMapCardGap, kMapCardGap, -kMapCardGap, -kMapCardGap)),
+                     .adjusted(kMapSideMargin - kMapCardPadding, 0,
+                               kMapCardPadding - kMapSideMargin, 0)),
           m_sideCount(map.partition ? map.partition->groupCount : 0) {
-        if (map.hasCenter || map.localNode) {
-            m_area.setTop(kHeadingHeight + 2 * kMapCardGap);
-            const double width = std::min(metrics.centerTextWidth + kHeadingHeight, m_area.width());
-            m_heading =
-                makeRectAround({m_area.center().x(), m_area.top() / 2}, {width, kHeadingHeight});
+        if (map.hasUngroupedLocalNode()) {
+            const QRectF body(kMapSideMargin, 4, kMapLineHeight, kMapLineHeight);
+            const QRectF label(body.right() + 6, body.top(), m_area.width() / 2, kMapLineHeight);
+            m_heading << PlacedNode{*map.localNode, body, label};
+            m_area.setTop(body.bottom());
         }
     }
 
@@ -45,7 +46,7 @@ public:
     /// `heights` has the height of each row.
     MapLayout placeCards(MapLayout::Form form, const QList<MapGroup>& groups, int columns,
                          const QList<double>& heights) const {
-        MapLayout layout{form, m_heading};
+        MapLayout layout{.form = form, .nodes = m_heading};
         QRectF card(m_area.topLeft(), QSizeF(cardWidth(columns), 0));
         for (int i = 0; i < groups.size(); ++i) {
             card.setHeight(heights[i / columns]);
@@ -53,8 +54,8 @@ public:
                                card.width() - 2 * kMapCardPadding, kMapLineHeight);
             layout.groups << PlacedGroup{.group = groups[i], .title = title, .card = card};
             if (i % columns > 0 && i < m_sideCount) {
-                const double y = card.center().y() + kMapLineHeight / 2;
-                layout.cuts << QLineF(card.left() - gap(), y, card.left(), y);
+                const double x = card.left() - gap() / 2;
+                layout.cuts << QLineF(x, card.top() + kMapCardPadding, x, card.bottom());
             }
             card.translate(card.width() + gap(), 0);
             if ((i + 1) % columns == 0) {
@@ -62,35 +63,33 @@ public:
             }
         }
         if (!layout.cuts.isEmpty()) {
-            layout.cutCaption =
-                makeRectAround(layout.cuts[0].center() - QPointF(0, kMapLineHeight + kMapCardGap),
-                               kMapCaptionSize);
+            layout.cutCaption = makeRectAround(layout.cuts[0].center(), kMapCaptionSize);
         }
         return layout;
     }
 
 private:
-    static constexpr double kHeadingHeight = 22;
-
     double gap() const { return m_sideCount > 0 ? kMapCaptionSize.width() : kMapCardGap; }
 
     QRectF m_area;
     int m_sideCount;
-    QRectF m_heading;
+    QList<PlacedNode> m_heading;
 };
 
-/// One way to arrange the squares. `pitch` is the distance between their centers.
+/// One way to arrange the squares. `pitch` is the distance between their centers. A pitch that is
+/// wider than high has room for a label.
 struct SquareArrangement {
-    SquareArrangement(const MapSnapshot& map, const MapCardGrid& grid, int columnCount, int size)
+    SquareArrangement(const MapSnapshot& map, const MapCardGrid& grid, int columnCount,
+                      const QSize& size)
         : columns(columnCount),
           pitch(size),
-          perRow(
-              std::max(1, static_cast<int>(grid.cardWidth(columns) - 2 * kMapCardPadding) / pitch)),
+          perRow(std::max(
+              1, static_cast<int>(grid.cardWidth(columns) - 2 * kMapCardPadding) / pitch.width())),
           heights(countGridRows(map.groups.size(), columns)) {
         for (int i = 0; i < map.groups.size(); ++i) {
             const int rows = countGridRows(map.groups[i].nodes.size(), perRow);
             double& height = heights[i / columns];
-            height = std::max(height, kMapCardRow + rows * pitch + 2 * kMapCardPadding);
+            height = std::max(height, kMapCardRow + rows * pitch.height() + 2 * kMapCardPadding);
         }
         for (const double height : heights) {
             totalHeight += height + kMapCardGap;
@@ -98,7 +97,7 @@ struct SquareArrangement {
     }
 
     int columns;
-    int pitch;
+    QSize pitch;
     int perRow;
     QList<double> heights;
     double totalHeight = -kMapCardGap;
@@ -109,13 +108,17 @@ MapLayout placeSquares(const MapSnapshot& map, const MapCardGrid& grid,
     constexpr double kFilledShare = 0.85;
     MapLayout layout =
         grid.placeCards(MapLayout::Form::Squares, map.groups, squares.columns, squares.heights);
-    const double side = std::floor(squares.pitch * kFilledShare);
+    const double side = std::floor(squares.pitch.height() * kFilledShare);
     for (const PlacedGroup& placed : layout.groups) {
         const QPointF origin = placed.title.topLeft() + QPointF(0, kMapCardRow + 2);
         for (int i = 0; i < placed.group.nodes.size(); ++i) {
-            const QPoint cell(i % squares.perRow, i / squares.perRow);
-            layout.nodes << PlacedNode{placed.group.nodes[i],
-                                       QRectF(origin + cell * squares.pitch, QSizeF(side, side))};
+            const QPoint offset(i % squares.perRow * squares.pitch.width(),
+                                i / squares.perRow * squares.pitch.height());
+            const QRectF body(origin + offset, QSizeF(side, side));
+            const QRectF label(body.right() + 6, body.top(),
+                               squares.pitch.width() - squares.pitch.height(), side);
+            layout.nodes << PlacedNode{placed.group.nodes[i], body,
+                                       label.adjusted(0, 0, label.isEmpty() ? 0 : -kMapCardGap, 0)};
         }
     }
     return layout;
@@ -182,11 +185,21 @@ std::optional<MapLayout> layOutSquares(const MapSnapshot& map, const MapMetrics&
     constexpr int kMaxPitch = 34;
     constexpr double kMinCardWidth = 90;
     const MapCardGrid grid(map, metrics);
-    const int maxColumns = grid.maxColumns(kMinCardWidth);
+    QList<QSize> pitches;
+    if (map.nodes.size() <= kMaxLabeledMapNodes) {
+        const int labelWidth = qRound(measureWidestName(map, metrics) + 2 * kMapCardGap);
+        for (const int height : {22, 18}) {
+            pitches << QSize(height + labelWidth, height);
+        }
+    }
     for (int pitch = kMaxPitch; pitch >= kMinPitch; pitch -= 2) {
+        pitches << QSize(pitch, pitch);
+    }
+    const int maxColumns = grid.maxColumns(kMinCardWidth);
+    for (const QSize& pitch : pitches) {
         for (int columns = grid.minColumns(); columns <= maxColumns; ++columns) {
             const SquareArrangement squares(map, grid, columns, pitch);
-            if (squares.totalHeight <= grid.height()) {
+            if (squares.totalHeight <= grid.height() && pitch.width() <= grid.cardWidth(columns)) {
                 return placeSquares(map, grid, squares);
             }
         }

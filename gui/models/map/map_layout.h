@@ -11,13 +11,15 @@
 /// The geometry of the map. Lengths are in pixels at 100% zoom.
 namespace swimscope::gui {
 
-constexpr double kMapLineHeight = 15;
+constexpr double kMapLineHeight = 16;
+/// Equal to the margin of the bars above and below the map.
+constexpr double kMapSideMargin = 14;
 constexpr QSizeF kMapCaptionSize(112, 2 * kMapLineHeight);
 
 struct MapMetrics {
     QSizeF size;
-    /// Width of the text in the center.
-    double centerTextWidth = 0;
+    /// Width of the label of the observing host, or 0 without such a host.
+    double hostLabelWidth = 0;
     /// Return the width of a node's name and of a group's title.
     std::function<double(const QString&)> measureName;
     std::function<double(const QString&)> measureTitle;
@@ -26,7 +28,7 @@ struct MapMetrics {
 struct PlacedNode {
     int node = 0;
     QRectF body;
-    /// Empty for a square.
+    /// One or two lines high. Empty for a square without room for its name.
     QRectF label{};
     Qt::Alignment alignment = Qt::AlignLeft;
 };
@@ -45,18 +47,6 @@ struct PlacedGroup {
     int unlistedCount = 0;
 };
 
-/// A quadratic Bézier curve from the edge of one node to the edge of another.
-struct MapRoute {
-    QPointF from;
-    QPointF control;
-    QPointF to;
-
-    /// `t` runs from 0 to 1.
-    QPointF pointAt(double t) const;
-    /// Returns a unit vector.
-    QPointF directionAt(double t) const;
-};
-
 struct MapLayout {
     enum class Form {
         /// Labeled nodes on an ellipse.
@@ -68,12 +58,14 @@ struct MapLayout {
     };
 
     Form form = Form::Ring;
-    /// The local node or the host. Empty if the map has no center.
-    QRectF center{};
+    /// The observing host beside the ring. Its `node` has no meaning.
+    std::optional<PlacedNode> host{};
+    /// The row for the legend.
+    QRectF footer{};
     /// The ellipse of the ring, and the width of the bands on it.
     QRectF orbit{};
     double bandWidth = 0;
-    /// Clockwise or in reading order. Without the center.
+    /// Clockwise or in reading order.
     QList<PlacedNode> nodes{};
     QList<PlacedGroup> groups{};
     /// The lines between the groups of a partition, and the place of their count.
@@ -81,19 +73,16 @@ struct MapLayout {
     QRectF cutCaption{};
 
     const PlacedNode* find(std::optional<int> node) const;
-    /// Returns the line from the edge of the center to the edge of a node.
-    QLineF findSpoke(const PlacedNode& node) const;
-    /// Returns the route in a ring, where an end that is not on the ring denotes the center.
-    /// Returns nullopt if the ends are equal or the center is missing, and in the other forms.
-    std::optional<MapRoute> findRoute(std::optional<int> from, std::optional<int> to) const;
+    /// Returns the line between the edges of two nodes of a ring. An unset end denotes the host.
+    /// Returns nullopt if the ends are equal or one is missing, and in the other forms.
+    std::optional<QLineF> findRoute(std::optional<int> from, std::optional<int> to) const;
 };
 
 /// Returns the most detailed form that fits without overlaps. The ring and the squares depend only
 /// on names and groups, so a node keeps its place when its state changes.
-MapLayout layOutMap(const MapSnapshot& map, const MapMetrics& metrics);
+MapLayout layOutMap(const MapSnapshot& map, MapMetrics metrics);
 
+double measureWidestName(const MapSnapshot& map, const MapMetrics& metrics);
 QRectF makeRectAround(const QPointF& center, const QSizeF& size);
-/// Returns the distance from the center of a pill to its edge along the unit vector `direction`.
-double measurePillRadius(const QSizeF& pill, const QPointF& direction);
 
 }  // namespace swimscope::gui

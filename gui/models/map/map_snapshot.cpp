@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"
@@ -48,7 +49,7 @@ void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now)
 }
 
 bool hasLongNodeName(const QStringList& names) {
-    static constexpr int kMaxLabelLetters = 16;
+    static constexpr int kMaxLabelLetters = 24;
     return std::ranges::any_of(names,
                                [](const QString& name) { return name.size() > kMaxLabelLetters; });
 }
@@ -62,12 +63,10 @@ bool hasSharedSection(const QStringList& names, QChar separator, int first, int 
 }
 
 bool isDepartedLocalNode(const NodeRecord* record) {
-    const bool hasEnded =
-        record->state() == MemberState::Left || record->state() == MemberState::Dead;
     // A replay or a later session has not seen the change of the mode.
     const bool isDepartedMonitor =
         record->state() == MemberState::Left && record->status.isSwimscopeNode();
-    const bool hasDeparted = isDepartedMonitor || (hasEnded && record->wasLocal);
+    const bool hasDeparted = isDepartedMonitor || (record->isDeadOrLeft() && record->wasLocal);
     return hasDeparted && !record->isLocal;
 }
 
@@ -82,7 +81,7 @@ class MapSnapshotBuilder {
 public:
     MapSnapshotBuilder(const NodeTableModel& model, const std::string& groupTag,
                        const events::MessageRef& message)
-        : m_model(model), m_groupTag(groupTag), m_records(model.totalCount()) {
+        : m_model(model), m_groupTag(groupTag), m_message(message), m_records(model.totalCount()) {
         const NodeStore& store = model.store();
         for (int i = 0; i < store.size(); ++i) {
             m_records[store.nameRanks()[static_cast<std::size_t>(i)]] = &store.at(i);
@@ -95,10 +94,14 @@ public:
     MapSnapshot build(const ConnectivityModel& connectivity,
                       const diagnosis::ClusterStatusRef& status, base::WallTime now) {
         m_map.isStale = m_model.connectionLostSince().has_value();
-        addNodes(now);
         const diagnosis::Finding* finding = status ? findPartitionFinding(*status) : nullptr;
         if (finding != nullptr) {
-            groupByPartition(*status, connectivity.listTestedLinks(),
+            m_sides = findPartitionSides(*status);
+        }
+        omitFormerNodes(now);
+        addNodes(now);
+        if (finding != nullptr) {
+            groupByPartition(connectivity.listTestedLinks(),
                              m_model.store().toWallTime(finding->since));
         }
         if (!m_map.partition) {
@@ -106,6 +109,7 @@ public:
         }
         if (canHaveLabels()) {
             addShortNames();
+            addLinks(connectivity.listTestedLinks());
         }
         if (status && canHaveLabels()) {
             addBrokenLinks(*status);
@@ -114,17 +118,53 @@ public:
     }
 
 private:
-    bool canHaveLabels() const { return m_model.totalCount() <= kMaxLabeledMapNodes; }
+    bool canHaveLabels() const { return m_records.size() <= kMaxLabeledMapNodes; }
+    bool isFiltered() const { return m_model.rowCount() < m_model.totalCount(); }
+
+    bool isFormerNode(const NodeRecord* record, base::WallTime now) const {
+        if (!record->isDeadOrLeft() || record->isLocal || m_sides.contains(record->name())) {
+            return false;
+        }
+        // Serf lists the nodes that ended before the session for a day.
+        const bool endedEarlier =
+            record->isListedOnlyByApp() && record->status.isStartTimeEstimated();
+        return (endedEarlier || record->isLongGone(now)) &&
+               !hasTransmission(m_message, record->status.name());
+    }
+
+    /// Keeps the former nodes that match a filter, and a few of those that a finding names.
+    void omitFormerNodes(base::WallTime now) {
+        constexpr qsizetype kMinKept = 3;
+        QList<const NodeRecord*> former = m_records;
+        former.removeIf([&](const NodeRecord* record) { return !isFormerNode(record, now); });
+        std::ranges::stable_sort(former, std::greater(), &NodeRecord::since);
+        qsizetype room = std::max(
+            kMinKept,
+            (m_records.size() - std::ranges::count_if(m_records, &NodeRecord::isDeadOrLeft)) / 2);
+        std::set<const NodeRecord*> omitted;
+        for (const NodeRecord* record : former) {
+            if (room > 0 && record->findingSeverity != diagnosis::Severity::Info) {
+                --room;
+            } else if (!isFiltered() || m_model.findRow(record->name()) < 0) {
+                omitted.insert(record);
+            }
+        }
+        m_records.removeIf(
+            [&omitted](const NodeRecord* record) { return omitted.contains(record); });
+        m_map.omittedCount = static_cast<int>(omitted.size());
+    }
 
     void addNodes(base::WallTime now) {
-        const bool isFiltered = m_model.rowCount() < m_model.totalCount();
         m_map.nodes.reserve(m_records.size());
         for (int i = 0; i < m_records.size(); ++i) {
             const NodeRecord& record = *m_records[i];
             MapNode node{record.name(), record.state(), record.findingSeverity};
-            node.isFilteredOut = isFiltered && m_model.findRow(node.name) < 0;
+            node.isFilteredOut = isFiltered() && m_model.findRow(node.name) < 0;
             if (canHaveLabels()) {
                 addLabelFields(node, record, now);
+            }
+            if (canHaveLabels() || node.isUnhealthy()) {
+                node.shortName = labelNode(node.name, record.status.address());
             }
             if (record.isLocal && !m_map.localNode) {
                 m_map.localNode = i;
@@ -141,7 +181,7 @@ private:
         nodes.removeIf([this](int node) { return m_records[node]->status.isSwimscopeNode(); });
         QStringList names;
         for (const int node : nodes) {
-            names << m_map.nodes[node].name.escaped();
+            names << m_map.nodes[node].label();
         }
         names = shortenNodeNames(names);
         for (int i = 0; i < nodes.size(); ++i) {
@@ -172,9 +212,7 @@ private:
         }
     }
 
-    void groupByPartition(const diagnosis::ClusterStatus& status,
-                          const std::vector<TestedLink>& links, base::WallTime since) {
-        m_sides = findPartitionSides(status);
+    void groupByPartition(const std::vector<TestedLink>& links, base::WallTime since) {
         std::map<int, QList<int>> bySide;
         QList<int> others;
         for (const int node : m_peers) {
@@ -188,6 +226,9 @@ private:
         }
         for (const auto& [side, nodes] : bySide) {
             m_map.groups << MapGroup{nameSide(side, nodes), nodes};
+            if (m_map.localNode && m_sides.value(m_map.nodes[*m_map.localNode].name, -1) == side) {
+                m_map.groups.last().nodes.prepend(*m_map.localNode);
+            }
         }
         m_map.partition = countCrossingLinks(links, since);
         if (!others.isEmpty()) {
@@ -219,6 +260,34 @@ private:
         return partition;
     }
 
+    void addLink(std::optional<int> from, std::optional<int> to) {
+        if (!from || !to || m_map.isStale) {
+            return;
+        }
+        const MapNode& source = m_map.nodes[*from];
+        const MapNode& target = m_map.nodes[*to];
+        if (!source.hasEnded() && !target.hasEnded() &&
+            !crossesPartition(source.name, target.name)) {
+            m_map.links << MapLink{std::min(*from, *to), std::max(*from, *to)};
+        }
+    }
+
+    void addLinks(const std::vector<TestedLink>& tested) {
+        for (const TestedLink& link : tested) {
+            if (!link.isBroken) {
+                addLink(m_map.find(link.from), m_map.find(link.to));
+            }
+        }
+        for (const int node : m_peers) {
+            if (!m_map.nodes[node].rttText.isEmpty()) {
+                addLink(m_map.localNode, node);
+            }
+        }
+        // A repeated measurement must give an equal snapshot.
+        const std::set<MapLink> sorted(m_map.links.begin(), m_map.links.end());
+        m_map.links = QList<MapLink>(sorted.begin(), sorted.end());
+    }
+
     void addBrokenLinks(const diagnosis::ClusterStatus& status) {
         for (const diagnosis::Finding& finding : status.findings) {
             for (const diagnosis::BrokenLink& link : finding.links) {
@@ -233,6 +302,7 @@ private:
 
     const NodeTableModel& m_model;
     const std::string& m_groupTag;
+    const events::MessageRef& m_message;
     /// In the order of MapSnapshot::nodes.
     QList<const NodeRecord*> m_records;
     QList<int> m_peers;
@@ -241,6 +311,12 @@ private:
 };
 
 }  // namespace
+
+bool MapSnapshot::hasUngroupedLocalNode() const {
+    return localNode && std::ranges::none_of(groups, [this](const MapGroup& group) {
+               return group.nodes.contains(*localNode);
+           });
+}
 
 std::optional<int> MapSnapshot::find(const NodeName& name) const {
     const int index = findRowOf(nodes, name, &MapNode::name);

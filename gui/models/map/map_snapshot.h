@@ -5,6 +5,7 @@
 #include <QString>
 #include <QStringList>
 #include <chrono>
+#include <compare>
 #include <optional>
 #include <string>
 #include <vector>
@@ -52,7 +53,7 @@ struct MapNode {
     /// True if the latest pings to a node that is not dead or left have all timed out.
     bool losesPings = false;
     std::optional<MapTimer> timer{};
-    /// See shortenNodeNames().
+    /// See labelNode() and shortenNodeNames(). A large map has it for its unhealthy nodes.
     QString shortName{};
 
     QString label() const { return shortName.isEmpty() ? name.escaped() : shortName; }
@@ -78,7 +79,7 @@ struct MapLink {
     /// True if packets from `to` still arrive at `from`.
     bool isOneWay = false;
 
-    bool operator==(const MapLink&) const = default;
+    auto operator<=>(const MapLink&) const = default;
 };
 
 struct MapPartition {
@@ -95,17 +96,21 @@ struct MapPartition {
 struct MapSnapshot {
     /// In natural name order.
     QList<MapNode> nodes;
-    /// The local node is in no group. Every other node is in exactly one.
+    /// The local node is in a group only as part of a partition. Every other node is in exactly
+    /// one.
     std::optional<int> localNode;
     QList<MapGroup> groups;
+    /// The pairs of nodes whose latest probe succeeded.
+    QList<MapLink> links;
     /// The links that the findings name.
     QList<MapLink> brokenLinks;
     std::optional<MapPartition> partition;
     /// True while the connection is lost.
     bool isStale = false;
-    /// False if the packets of all nodes are visible. The local node then stands on the ring.
-    bool hasCenter = true;
+    /// Number of nodes that are not in `nodes` because they died or left long ago.
+    int omittedCount = 0;
 
+    bool hasUngroupedLocalNode() const;
     /// Linear in the number of nodes.
     std::optional<int> find(const NodeName& name) const;
     bool operator==(const MapSnapshot&) const = default;

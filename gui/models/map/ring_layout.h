@@ -6,8 +6,8 @@
 
 namespace swimscope::gui {
 
-/// Places the groups on an ellipse. The labels are outside it, where no link or packet crosses
-/// them. Returns nullopt if they do not fit.
+/// Places the nodes on an ellipse, with the labels at its left and right. Returns nullopt if they
+/// do not fit.
 std::optional<MapLayout> layOutRing(const MapSnapshot& map, const MapMetrics& metrics);
 
 }  // namespace swimscope::gui

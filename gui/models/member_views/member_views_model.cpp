@@ -73,7 +73,6 @@ MemberViewsModel::MemberViewsModel(QObject* parent)
 }
 
 void MemberViewsModel::apply(const std::vector<events::FeedRecord>& reports) {
-    bool progressChanged = false;
     bool polling = m_polling;
     for (const events::FeedRecord& report : reports) {
         if (const auto* update = report.as<events::StatusUpdate>()) {
@@ -89,18 +88,11 @@ void MemberViewsModel::apply(const std::vector<events::FeedRecord>& reports) {
             }
         } else if (report.as<events::Measurement>()) {
             polling = true;
-            if (const auto* progress = report.as<events::PollRound>()) {
-                m_pollProgress = *progress;
-                progressChanged = true;
-            }
         }
     }
     if (polling != m_polling) {
         m_polling = polling;
         Q_EMIT pollingChanged();
-    }
-    if (progressChanged) {
-        Q_EMIT pollProgressChanged();
     }
 }
 
@@ -119,18 +111,14 @@ void MemberViewsModel::clear() {
     m_timer.stop();
     m_timer.setInterval(kMinRefreshInterval);
     m_building = false;
-    m_pollProgress = {};
     m_polling = false;
     setSnapshot(std::make_shared<const MemberViewsSnapshot>());
-    Q_EMIT pollProgressChanged();
     Q_EMIT pollingChanged();
 }
 
 void MemberViewsModel::beginJump() {
     m_suspicions.clear();
-    m_pollProgress = {};
     scheduleBuild([] { return std::make_shared<const MemberViewsSnapshot>(); });
-    Q_EMIT pollProgressChanged();
 }
 
 void MemberViewsModel::startPendingBuild() {

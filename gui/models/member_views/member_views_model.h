@@ -91,8 +91,6 @@ public:
     /// Returns how many observers responded. The cluster summary (ClusterHeadline) uses the same
     /// counts.
     diagnosis::ResponseCount responseCounts() const { return m_snapshot->responses; }
-    /// Returns the progress of the latest poll round.
-    const events::PollRound& pollProgress() const { return m_pollProgress; }
     /// Returns true if the session polls the cluster and can therefore start a poll on request.
     /// This is known once the first poller event has arrived.
     bool isPolling() const { return m_polling; }
@@ -101,7 +99,6 @@ public:
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
-    void pollProgressChanged();
     void pollingChanged();
 
 private:
@@ -123,7 +120,6 @@ private:
     int m_session = 0;
     bool m_building = false;
     bool m_disagreementsOnly = false;
-    events::PollRound m_pollProgress;
     bool m_polling = false;
 };
 

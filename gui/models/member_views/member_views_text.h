@@ -8,7 +8,7 @@
 
 namespace swimscope::gui {
 
-/// Translated text for the Member views page.
+/// Translated text about member views. A `status` supplies the addresses for labelNode().
 class MemberViewsText {
     Q_DECLARE_TR_FUNCTIONS(MemberViewsText)
 
@@ -17,15 +17,12 @@ public:
     static QString describeCell(const diagnosis::ViewCell& cell);
     /// Explains what the reported state means and what will happen next. May return an empty
     /// string.
-    static QString stateExplanation(const ViewCellDetails& details);
+    static QString stateExplanation(const ViewCellDetails& details,
+                                    const diagnosis::ClusterStatus* status = nullptr);
     /// Returns which node first reported the failure, how and when. Empty if the transition was not
     /// observed.
-    static QString describeFirstReport(const ViewCellDetails& details);
-    /// Returns how many observers responded and how long the poll round took.
-    static QString pollSummary(const diagnosis::ResponseCount& responses,
-                               const events::PollRound& progress);
-    /// Formats an age to fit above a narrow column: "1.8", "45", "12m", "3h".
-    static QString formatShortAge(base::Duration age);
+    static QString describeFirstReport(const ViewCellDetails& details,
+                                       const diagnosis::ClusterStatus* status = nullptr);
     /// Dates a member view that does not count toward the verdicts.
     static QString describeOldView(base::WallTime responseTime);
 };

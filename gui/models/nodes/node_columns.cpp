@@ -25,9 +25,6 @@ struct NodeColumns {
 };
 
 QString rttText(const Node& node, base::WallTime) {
-    if (node.state() == MemberState::Dead && !node.isLocal && !node.reapedAt) {
-        return NodeColumns::tr("no response");
-    }
     if (node.isRttOld && node.currentRtt() && node.state() == MemberState::Alive) {
         return NodeColumns::tr("%1 (old)", "round-trip time")
             .arg(TextFormat::rtt(node.currentRtt()));
@@ -45,6 +42,19 @@ QString rttToolTip(const Node& node, base::WallTime now) {
         .arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.median),
              TextFormat::rtt(summary.peak),
              TextFormat::number(static_cast<qint64>(summary.samples)), age);
+}
+
+RttSummary summarizeTrend(const Node& node) {
+    const std::span<const RttSample> samples = trendSamples(node);
+    return summarizeRtt({samples.begin(), samples.end()});
+}
+
+QString trendText(const Node& node, base::WallTime) {
+    const RttSummary summary = summarizeTrend(node);
+    if (!summary.peak) {
+        return {};
+    }
+    return QStringLiteral("%1–%2").arg(TextFormat::rtt(summary.min), TextFormat::rtt(summary.peak));
 }
 
 QString lossText(const Node& node, base::WallTime) {
@@ -177,7 +187,56 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
     {.column = Model::Name,
      .title = [] { return NodeColumns::tr("Name"); },
      .text = [](const Node& node, base::WallTime) { return node.name().escaped(); },
+     .toolTip =
+         [](const Node& node, base::WallTime) {
+             return node.isLocal ? node.name().escaped() + u'\n' + NodeColumns::tr("Local node")
+                                 : QString();
+         },
      .field = "name"},
+    {.column = Model::Address,
+     .title = [] { return NodeColumns::tr("Address"); },
+     .changeFlag = NodeStore::Address,
+     .text = [](const Node& node, base::WallTime) { return node.addressText(); },
+     .field = "address"},
+    {.column = Model::Rtt,
+     .title = [] { return NodeColumns::tr("RTT"); },
+     .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
+     .isMeasured = true,
+     .isNumber = true,
+     .isTimeDependent = true,
+     .text = &rttText,
+     .toolTip = &rttToolTip,
+     .number =
+         [](const Node& node, base::WallTime) {
+             const std::optional<base::Duration> rtt = displayedRtt(node);
+             return rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt;
+         },
+     .field = "rtt"},
+    {.column = Model::RttTrend,
+     .title = [] { return NodeColumns::tr("Trend"); },
+     .headerToolTip = [] { return NodeColumns::tr("Recent round-trip times"); },
+     .isMeasured = true,
+     .isTimeDependent = true,
+     .text = &trendText,
+     .toolTip = &rttToolTip,
+     .sortKey =
+         [](const Node& node) {
+             return base::toMilliseconds(summarizeTrend(node).peak.value_or(base::Duration::max()));
+         }},
+    {.column = Model::Loss,
+     .title = [] { return NodeColumns::tr("Loss %"); },
+     .headerToolTip =
+         [] {
+             return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
+         },
+     .isMeasured = true,
+     .isNumber = true,
+     .isTimeDependent = true,
+     .visibility = NodeColumn::Hidden,
+     .text = &lossText,
+     .toolTip = &rttToolTip,
+     .number = [](const Node& node, base::WallTime) { return displayedLoss(node); },
+     .field = "loss"},
     {.column = Model::Pod,
      .title = [] { return NodeColumns::tr("Pod"); },
      .isMeasured = true,
@@ -186,11 +245,6 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .exportName = "pod",
      .text = [](const Node& node, base::WallTime) { return node.pod; },
      .field = "pod"},
-    {.column = Model::Address,
-     .title = [] { return NodeColumns::tr("Address"); },
-     .changeFlag = NodeStore::Address,
-     .text = [](const Node& node, base::WallTime) { return node.addressText(); },
-     .field = "address"},
     {.column = Model::Type,
      .title = [] { return NodeColumns::tr("Type"); },
      .headerToolTip = [] { return NodeColumns::tr("Server or client, based on the node's tags"); },
@@ -218,34 +272,6 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .exportName = "segment",
      .text = &roleText<&app_protocols::MemberRole::segment>,
      .filter = &makeRoleFilterTerm<&app_protocols::MemberRole::segment>},
-    {.column = Model::Rtt,
-     .title = [] { return NodeColumns::tr("RTT"); },
-     .headerToolTip = [] { return NodeColumns::tr("Round-trip time of Swimscope's pings"); },
-     .isMeasured = true,
-     .isNumber = true,
-     .isTimeDependent = true,
-     .text = &rttText,
-     .toolTip = &rttToolTip,
-     .number =
-         [](const Node& node, base::WallTime) {
-             const std::optional<base::Duration> rtt = displayedRtt(node);
-             return rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt;
-         },
-     .field = "rtt"},
-    {.column = Model::Loss,
-     .title = [] { return NodeColumns::tr("Loss %"); },
-     .headerToolTip =
-         [] {
-             return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
-         },
-     .isMeasured = true,
-     .isNumber = true,
-     .isTimeDependent = true,
-     .visibility = NodeColumn::Hidden,
-     .text = &lossText,
-     .toolTip = &rttToolTip,
-     .number = [](const Node& node, base::WallTime) { return displayedLoss(node); },
-     .field = "loss"},
     {.column = Model::Agreement,
      .title = [] { return NodeColumns::tr("Agreement"); },
      .headerToolTip =
@@ -256,6 +282,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .isMeasured = true,
      .isNumber = true,
      .changeFlag = NodeStore::Agreement,
+     .visibility = NodeColumn::Hidden,
      .text = &agreementText,
      .toolTip = &agreementToolTip,
      .accessibleText = &agreementToolTip,
@@ -277,6 +304,7 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
          },
      .isFreeText = true,
      .changeFlag = NodeStore::Suspicion,
+     .visibility = NodeColumn::Hidden,
      .text = [](const Node& node, base::WallTime) { return suspectedByText(node); },
      .toolTip = &suspectedByToolTip,
      .sortKey = [](const Node& node) -> double { return -node.suspecterCount; },
@@ -361,12 +389,12 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              return makeEqualsTerm("inc", QString::number(node.status.incarnation()));
          }},
     {.column = Model::Tags,
-     .title = [] { return NodeColumns::tr("Tags"); },
+     .title = [] { return NodeColumns::tr("Metadata"); },
      .headerToolTip =
          [] { return NodeColumns::tr("Tags, or raw metadata if the node has no tags"); },
      .isFreeText = true,
      .changeFlag = NodeStore::Metadata,
-     .visibility = NodeColumn::HiddenForProducts,
+     .hasData = [](const Node& node) { return node.tags.empty() && !tagsText(node).isEmpty(); },
      .text = [](const Node& node, base::WallTime) { return tagsText(node); },
      .toolTip =
          [](const Node& node, base::WallTime) {
@@ -398,6 +426,14 @@ int columnAlignment(const NodeColumn& column) {
 }  // namespace
 
 const int NodeTableModel::ColumnCount = static_cast<int>(kColumns.size());
+
+std::span<const RttSample> trendSamples(const NodeRecord& record) {
+    constexpr std::size_t kMaxSamples = 30;
+    if (!displayedRtt(record)) {
+        return {};
+    }
+    return std::span(record.rtt).last(std::min(record.rtt.size(), kMaxSamples));
+}
 
 std::span<const NodeColumn> nodeColumns() {
     return kColumns;

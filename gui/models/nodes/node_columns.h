@@ -12,8 +12,8 @@ namespace swimscope::gui {
 /// Definition of one node table column. Optional functions may be null.
 struct NodeColumn {
     using Text = QString (*)(const NodeRecord& record, base::WallTime now);
-    /// Default visibility. The products are Consul and Nomad, whose tags have their own columns.
-    enum Visibility { Shown, Hidden, HiddenForProducts };
+    /// Default visibility.
+    enum Visibility { Shown, Hidden };
 
     /// The position in the table. Set it only if NodeTableModel::Column has a name for the column.
     int column = -1;
@@ -32,7 +32,7 @@ struct NodeColumn {
     /// True if the text changes with the time or with each ping. Every tick repaints the column.
     bool isTimeDependent = false;
     Visibility visibility = Shown;
-    /// If set, the column is also hidden by default until this returns true for some node.
+    /// If set, the column is absent until this returns true for some node.
     bool (*hasData)(const NodeRecord& record) = nullptr;
     /// If set, `text` is exported under this field name. Fields with other types, such as numbers
     /// and times, are listed in node_export.cpp.
@@ -54,6 +54,8 @@ struct NodeColumn {
     Text filter = nullptr;
 };
 
+/// Returns the latest samples, which the Trend column shows.
+std::span<const RttSample> trendSamples(const NodeRecord& record);
 /// Returns the definitions of all columns, in table order.
 std::span<const NodeColumn> nodeColumns();
 /// Returns the definition of a column below NodeTableModel::ColumnCount.

@@ -46,7 +46,7 @@ int stateRank(MemberState state) {
 }
 
 std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
-                           Qt::SortOrder order, const QString& tag) {
+                           Qt::SortOrder order, const QString& tag, base::WallTime now) {
     const bool descending = order == Qt::DescendingOrder;
     const bool byTag = column >= NodeTableModel::ColumnCount;
     const NodeColumn& spec = nodeColumn(byTag ? NodeTableModel::Tags : column);
@@ -64,6 +64,9 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
             number = spec.sortKey(record);
         } else if (spec.number != nullptr) {
             number = spec.number(record, /*now=*/{}).value_or(std::numeric_limits<double>::max());
+        }
+        if (column == NodeTableModel::StateColumn && record.isLongGone(now)) {
+            number += static_cast<double>(kMemberStates.size());
         }
         keys.push_back({number, rank, index});
         if (byText) {

@@ -5,6 +5,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/diagnosis/ping/ping_statistics.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -56,6 +57,18 @@ bool NodeRecord::isLeaving() const {
     return status.serfStatus() == app_protocols::SerfStatus::Leaving;
 }
 
+bool NodeRecord::isDeadOrLeft() const {
+    return state() == MemberState::Dead || state() == MemberState::Left;
+}
+
+bool NodeRecord::isLongGone(base::WallTime now) const {
+    constexpr std::chrono::minutes kRecentPeriod{5};
+    if (!isDeadOrLeft()) {
+        return false;
+    }
+    return status.isAcknowledged() || successor || timeBetween(since, now) >= kRecentPeriod;
+}
+
 std::optional<base::Duration> NodeRecord::lastRtt() const {
     const auto found = std::find_if(rtt.rbegin(), rtt.rend(), isAnswered);
     if (found == rtt.rend()) {
@@ -93,9 +106,18 @@ NodeNames NodeRecord::suspecterNames() const {
 }
 
 void NodeRecord::updateTags() {
-    tags = app_protocols::readDisplayTags(meta());
+    app_protocols::Tags previous = std::exchange(tags, app_protocols::readDisplayTags(meta()));
     // Products such as Loki publish their properties in hash rings instead of node metadata.
     tags.insert(status.productTags()->begin(), status.productTags()->end());
+    if (previous.empty() || previous == tags) {
+        return;
+    }
+    replacedTags.clear();
+    for (const auto& [key, value] : tags) {
+        if (previous[key] != value) {
+            replacedTags[key] = previous[key];
+        }
+    }
 }
 
 void NodeRecord::addSuspecter(Suspecter suspecter) {

@@ -80,6 +80,8 @@ struct NodeRecord {
     /// Tags or fields of meta() (see app_protocols::readDisplayTags()). For products such as Loki,
     /// the tags also describe the node's membership in the product's hash rings.
     app_protocols::Tags tags;
+    /// The previous values of the tags that the latest update changed. Empty for an added tag.
+    app_protocols::Tags replacedTags;
     /// Payload of the latest UDP ack. Empty if there is none or it was not stored.
     base::Bytes ackPayload;
     /// Nodes that suspect this node or declared it dead, most reliable source first. At most
@@ -125,6 +127,10 @@ struct NodeRecord {
     QString serfStatusText() const;
     /// Returns true if Serf reports a graceful leave in progress.
     bool isLeaving() const;
+    bool isDeadOrLeft() const;
+    /// Returns true for a dead or left node that is acknowledged or replaced, or has been in that
+    /// state for five minutes. Views give such nodes the least prominent place.
+    bool isLongGone(base::WallTime now) const;
 
     diagnosis::NodeVerdict verdict() const { return status.nodeVerdict(); }
     MemberState state() const { return verdict().state(); }

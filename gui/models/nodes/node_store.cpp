@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/diagnosis/cluster_status.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"
 
@@ -359,11 +360,13 @@ void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberSta
     record.isPolled = !m_localName;
     record.isLocal = isLocalNode(record);
     markChanged(record, compareIdentity(before, status));
-    if (before.productTags() != status.productTags()) {
+    const bool hasNewProductTags = before.productTags() != status.productTags();
+    if (hasNewProductTags) {
         markChanged(record, Metadata);
+    }
+    if (hasNewProductTags || !base::equal(before.identity()->meta(), record.meta())) {
         record.updateTags();
-    } else if (before.identity() != status.identity()) {
-        record.updateTags();
+        m_changes.tagsChanged = true;
     }
     const std::optional<base::Instant>& reapedSince = status.reapedSince();
     if (record.reapedAt.has_value() != reapedSince.has_value()) {
@@ -520,8 +523,13 @@ std::vector<ReportedStateRow> NodeStore::reportedStates(const NodeName& name) co
     if (!member) {
         return {};
     }
-    return collectReportedStates(m_status->matrix, *member, *record,
-                                 [this](base::Instant instant) { return toWallTime(instant); });
+    std::vector<ReportedStateRow> rows =
+        collectReportedStates(m_status->matrix, *member, *record,
+                              [this](base::Instant instant) { return toWallTime(instant); });
+    for (ReportedStateRow& row : rows) {
+        row.label = labelNode(row.observer, m_status.get());
+    }
+    return rows;
 }
 
 void NodeStore::markChanged(const NodeRecord& record, unsigned fields) {

@@ -33,6 +33,8 @@ public:
         std::vector<int> touched;
         /// A node's state changed, or a node was added or reaped.
         bool statesChanged = false;
+        /// The tags of an existing record may have changed.
+        bool tagsChanged = false;
         /// Ping results were added. Their records are not listed in `touched`.
         bool rttsChanged = false;
         /// Some records are marked for removal.
@@ -62,6 +64,8 @@ public:
     /// Returns each record's rank in natural name order, by record index. Recomputed lazily after
     /// records are added or removed.
     const std::vector<int>& nameRanks() const;
+    /// Returns the latest status, or null.
+    const diagnosis::ClusterStatus* status() const { return m_status.get(); }
     /// Returns the latest event time.
     base::WallTime now() const { return m_now; }
     /// Converts a monotonic instant with the clock of the latest event.

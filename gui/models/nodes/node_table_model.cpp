@@ -5,14 +5,18 @@
 #include <numeric>
 #include <utility>
 
+#include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_completion.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/nodes/node_summary.h"
+#include "gui/models/nodes/node_text.h"
 
 namespace swimscope::gui {
 
-NodeTableModel::NodeTableModel(QObject* parent) : KeyedModel(parent) {}
+NodeTableModel::NodeTableModel(QObject* parent) : KeyedModel(parent) {
+    updatePopulatedColumns();
+}
 
 int NodeTableModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_order.size());
@@ -29,9 +33,10 @@ QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
     const NodeRecord& node = m_store.at(m_order[static_cast<std::size_t>(index.row())]);
     const bool isTag = index.column() >= ColumnCount;
     if (role == HighlightRole) {
-        const int record = m_order[static_cast<std::size_t>(index.row())];
-        return ((m_highlighted.value(record) | m_fading.value(record)) &
-                nodeColumn(isTag ? Tags : index.column()).changeFlag) != 0;
+        return isHighlighted(m_order[static_cast<std::size_t>(index.row())], index.column());
+    }
+    if (role == ExceptionRole) {
+        return isException(node, index.column());
     }
     if (role == RecordRole) {
         return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&node)));
@@ -48,24 +53,30 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
                                  : tagHeaderData(m_tagColumns[section - ColumnCount], role);
 }
 
-void NodeTableModel::setTagColumnShown(const QString& key, bool shown) {
-    const auto position = static_cast<int>(m_tagColumns.indexOf(key));
-    if (shown && position < 0) {
-        beginInsertColumns({}, columnCount(), columnCount());
-        m_tagColumns.append(key);
-        endInsertColumns();
-    } else if (!shown && position >= 0) {
-        const int column = ColumnCount + position;
-        if (m_sortColumn == column) {
-            sort(StateColumn, Qt::AscendingOrder);
-        }
-        beginRemoveColumns({}, column, column);
-        m_tagColumns.removeAt(position);
-        if (m_sortColumn > column) {
-            --m_sortColumn;
-        }
-        endRemoveColumns();
+bool NodeTableModel::isHighlighted(int record, int column) const {
+    const unsigned fields = m_highlighted.value(record) | m_fading.value(record);
+    if (column < ColumnCount) {
+        return (fields & nodeColumn(column).changeFlag) != 0;
     }
+    return (fields & NodeStore::Metadata) != 0 &&
+           m_store.at(record).replacedTags.contains(
+               m_tagColumns[column - ColumnCount].toStdString());
+}
+
+bool NodeTableModel::isException(const NodeRecord& node, int column) const {
+    if (node.isLocal || node.isDeadOrLeft()) {
+        return false;
+    }
+    if (column >= ColumnCount) {
+        const QString& key = m_tagColumns[column - ColumnCount];
+        const QString value = tagValueText(node, key);
+        return !value.isEmpty() && m_tagStatistics.isException(key, value);
+    }
+    if (column != Build) {
+        return false;
+    }
+    const QString build = TextFormat::escapeForDisplay(node.status.role()->version);
+    return !build.isEmpty() && m_tagStatistics.commonBuild.value_or(build) != build;
 }
 
 void NodeTableModel::sort(int column, Qt::SortOrder order) {
@@ -84,8 +95,23 @@ void NodeTableModel::apply(const std::vector<events::FeedRecord>& reports) {
 }
 
 void NodeTableModel::reset(const events::Capabilities& capabilities) {
-    beginResetModel();
+    clearNodes();
     m_store = NodeStore(capabilities);
+    if (m_sortColumn >= ColumnCount) {
+        sort(StateColumn, Qt::AscendingOrder);
+    }
+    if (!m_tagColumns.isEmpty()) {
+        beginRemoveColumns({}, ColumnCount, columnCount() - 1);
+        m_tagColumns.clear();
+        endRemoveColumns();
+    }
+    updateCounts();
+}
+
+void NodeTableModel::clearNodes() {
+    beginResetModel();
+    m_store = NodeStore(m_store.capabilities());
+    m_now = {};
     m_order.clear();
     m_rows.clear();
     m_highlighted.clear();
@@ -93,7 +119,6 @@ void NodeTableModel::reset(const events::Capabilities& capabilities) {
     endResetModel();
     m_scale = kDefaultScale;
     updateCounts();
-    Q_EMIT countsChanged();
 }
 
 FilterError NodeTableModel::setFilter(const QString& text) {
@@ -145,7 +170,13 @@ void NodeTableModel::emitHighlightsChanged(const ChangedCells& cells) {
 }
 
 void NodeTableModel::tick(base::WallTime now) {
-    m_now = std::max(now, m_store.now());
+    using std::chrono::minutes;
+    const base::WallTime before = std::exchange(m_now, std::max(now, m_store.now()));
+    // Dead nodes move down as they age.
+    if (countByState(MemberState::Dead) > 0 &&
+        std::chrono::floor<minutes>(before) != std::chrono::floor<minutes>(m_now)) {
+        m_orderStale = true;
+    }
     const bool hasNewSamples = std::exchange(m_scaleStale, false);
     if (hasNewSamples) {
         m_scale = computeSparklineScale(m_store).value_or(m_scale);
@@ -187,7 +218,6 @@ void NodeTableModel::removeRecords(const std::vector<bool>& marked) {
     }
     rebuildRowIndex();
     updateCounts();
-    Q_EMIT countsChanged();
 }
 
 int NodeTableModel::totalCount() const {
@@ -195,7 +225,7 @@ int NodeTableModel::totalCount() const {
 }
 
 int NodeTableModel::countByState(MemberState state) const {
-    return m_counts.states[static_cast<std::size_t>(state)];
+    return m_stateCounts[static_cast<std::size_t>(state)];
 }
 
 const NodeRecord* NodeTableModel::record(const std::optional<NodeName>& name) const {
@@ -256,9 +286,8 @@ void NodeTableModel::applyStoreChanges() {
     }
     if (changes.hasPendingRemovals) {
         removeRecords(m_store.pendingRemovalMask());
-    } else if (changes.statesChanged || changes.connectionChanged) {
+    } else if (changes.statesChanged || changes.tagsChanged || changes.connectionChanged) {
         updateCounts();
-        Q_EMIT countsChanged();
     }
     for (const NodeName& name : names) {
         Q_EMIT nodeChanged(name);
@@ -300,7 +329,7 @@ bool NodeTableModel::matchesFilter(int record) const {
 
 std::vector<int> NodeTableModel::sortRecords(std::vector<int> indexes) const {
     return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder,
-                     m_tagColumns.value(m_sortColumn - ColumnCount));
+                     m_tagColumns.value(m_sortColumn - ColumnCount), m_now);
 }
 
 void NodeTableModel::setRows(std::vector<int> target) {
@@ -342,15 +371,58 @@ void NodeTableModel::emitRowsChanged(const std::vector<int>& touched) {
 }
 
 void NodeTableModel::updateCounts() {
-    m_counts = {};
+    m_stateCounts = {};
     for (int i = 0; i < m_store.size(); ++i) {
-        const NodeRecord& record = m_store.at(i);
-        ++m_counts.states[static_cast<std::size_t>(record.state())];
-        for (const NodeColumn& column : nodeColumns()) {
-            if (column.hasData != nullptr && column.hasData(record)) {
-                m_counts.populatedColumns << column.column;
-            }
+        ++m_stateCounts[static_cast<std::size_t>(m_store.at(i).state())];
+    }
+    updateTagColumns();
+    updatePopulatedColumns();
+    Q_EMIT countsChanged();
+}
+
+void NodeTableModel::updateTagColumns() {
+    const TagStatistics before = std::exchange(m_tagStatistics, collectTagStatistics(m_store));
+    if (before == m_tagStatistics) {
+        return;
+    }
+    for (const QString& key : std::as_const(m_tagStatistics.keys)) {
+        if (m_tagColumns.size() < TagStatistics::kMaxKeys && !m_tagColumns.contains(key)) {
+            beginInsertColumns({}, columnCount(), columnCount());
+            m_tagColumns.append(key);
+            endInsertColumns();
         }
+    }
+    if (before.keys != m_tagStatistics.keys) {
+        Q_EMIT columnsChanged();
+    }
+    if (!m_order.empty()) {
+        Q_EMIT dataChanged(index(0, Build), index(rowCount() - 1, columnCount() - 1),
+                           {ExceptionRole});
+    }
+}
+
+void NodeTableModel::updatePopulatedColumns() {
+    QSet<int> populated;
+    for (const NodeColumn& column : nodeColumns()) {
+        if (column.isMeasured && !capabilities().hasMeasurements) {
+            continue;
+        }
+        bool hasData = column.hasData == nullptr;
+        for (int i = 0; i < m_store.size() && !hasData; ++i) {
+            hasData = column.hasData(m_store.at(i));
+        }
+        if (hasData) {
+            populated << column.column;
+        }
+    }
+    for (int i = 0; i < m_tagColumns.size(); ++i) {
+        if (m_tagStatistics.keys.contains(m_tagColumns[i])) {
+            populated << ColumnCount + i;
+        }
+    }
+    if (populated != m_populatedColumns) {
+        m_populatedColumns = populated;
+        Q_EMIT columnsChanged();
     }
 }
 

@@ -13,13 +13,14 @@
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_store.h"
+#include "gui/models/nodes/tag_statistics.h"
 
 namespace swimscope::gui {
 
 /// Table model of the cluster's nodes. It sorts and filters with its own index, because proxy
 /// models stall at tens of thousands of rows. Events are pushed to the model through apply(). By
-/// default, suspect and dead nodes come first and nodes that left come last, with ties sorted by
-/// name.
+/// default, suspect and dead nodes come first and nodes that left or died long ago come last, with
+/// ties sorted by name.
 class NodeTableModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -30,15 +31,16 @@ public:
     enum Column {
         StateColumn,
         Name,
-        Pod,
         Address,
+        Rtt,
+        RttTrend,
+        Loss,
+        Pod,
         /// This column and the next three correspond to columns in the output of `consul members`.
         Type,
         Build,
         Datacenter,
         Segment,
-        Rtt,
-        Loss,
         Agreement,    ///< Number of observers that report the displayed state.
         SuspectedBy,  ///< Nodes that suspect this node or declared it dead.
         TimeInState,
@@ -56,6 +58,8 @@ public:
         /// bool: the value changed recently. Cleared by the second fadeHighlights() call after the
         /// change.
         HighlightRole,
+        /// bool: the value differs from one that most nodes share.
+        ExceptionRole,
     };
 
     explicit NodeTableModel(QObject* parent = nullptr);
@@ -66,15 +70,17 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void sort(int column, Qt::SortOrder order) override;
 
-    /// Returns the keys of the tags that have their own column, in column order.
+    /// Returns the keys of the tag columns, escaped for display. New keys are appended in the order
+    /// of TagStatistics::keys, so a column never moves.
     const QStringList& tagColumns() const { return m_tagColumns; }
-    /// Appends or removes the column of a tag. `key` is escaped for display.
-    void setTagColumnShown(const QString& key, bool shown);
+    const TagStatistics& tagStatistics() const { return m_tagStatistics; }
 
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
     void apply(const std::vector<events::FeedRecord>& reports);
-    /// Removes all nodes. `capabilities` describes the source of the next records.
+    /// Removes all nodes and tag columns. `capabilities` describes the source of the next records.
     void reset(const events::Capabilities& capabilities);
+    /// Removes all nodes but keeps the columns, for a change of the time or the mode.
+    void clearNodes();
     const events::Capabilities& capabilities() const { return m_store.capabilities(); }
     /// Sets the filter expression; see NodeFilter. An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
@@ -98,8 +104,8 @@ public:
     std::optional<base::WallTime> connectionLostSince() const {
         return m_store.connectionLostSince();
     }
-    /// Returns true if NodeColumn::hasData of `column` is true for some node.
-    bool hasColumnData(int column) const { return m_counts.populatedColumns.contains(column); }
+    /// Returns false if the source cannot fill `column`, or no node has a value for it.
+    bool hasColumnData(int column) const { return m_populatedColumns.contains(column); }
 
     /// Returns the number of records, including reaped and filtered-out nodes.
     int totalCount() const;
@@ -120,6 +126,8 @@ public:
 
 Q_SIGNALS:
     void countsChanged();
+    /// Emitted when the result of hasColumnData() has changed for some column.
+    void columnsChanged();
     /// Emitted when a displayed value has changed. HighlightRole identifies the cells.
     void highlightsAdded();
     /// Emitted for any change to the node, even if it is filtered out.
@@ -143,10 +151,16 @@ private:
     void rebuildRowIndex();
     void emitRowsChanged(const std::vector<int>& touched);
     void updateCounts();
+    void updateTagColumns();
+    void updatePopulatedColumns();
+    bool isHighlighted(int record, int column) const;
+    bool isException(const NodeRecord& node, int column) const;
     void removeRecords(const std::vector<bool>& marked);
 
     NodeStore m_store;
     QStringList m_tagColumns;
+    TagStatistics m_tagStatistics;
+    QSet<int> m_populatedColumns;
     NodeFilter m_filter;
     /// Record index by row, and row by record index (-1 if hidden).
     std::vector<int> m_order;
@@ -164,12 +178,7 @@ private:
     ChangedCells m_highlighted;
     ChangedCells m_fading;
     base::WallTime m_now{};
-    struct Counts {
-        std::array<int, kMemberStates.size()> states{};
-        /// The columns for which hasColumnData() is true.
-        QSet<int> populatedColumns;
-    };
-    Counts m_counts;
+    std::array<int, kMemberStates.size()> m_stateCounts{};
 };
 
 }  // namespace swimscope::gui

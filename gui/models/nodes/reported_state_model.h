@@ -15,6 +15,8 @@ namespace swimscope::gui {
 /// The state that one observer reports for a node.
 struct ReportedStateRow {
     NodeName observer;
+    /// The observer as displayed; see labelNode().
+    QString label;
     /// The observer is the node itself.
     bool isSelf = false;
     /// False if the observer has stopped responding, so its view no longer counts.

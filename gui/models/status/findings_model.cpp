@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <set>
-#include <tuple>
 #include <utility>
 #include <variant>
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {
@@ -43,26 +43,32 @@ QString formatForTicket(const FindingSpan& span) {
     return span.isResolved ? text : text + englishText(item.advice) + QLatin1Char('\n');
 }
 
-/// Returns the latest finding with the cause and the subject of the lead, which can be the lead.
-const FindingSpan* findLastPeriod(const RecordedIncident& incident) {
-    const diagnosis::Finding& lead = incident.lead->finding;
+/// Returns the findings that began first and ended last among those that the heading summarizes.
+std::pair<const FindingSpan*, const FindingSpan*> findOuterSpans(const RecordedIncident& incident) {
+    const FindingSpan* first = incident.lead;
     const FindingSpan* last = incident.lead;
+    if (!incident.hasOwnHeading()) {
+        return {first, last};
+    }
     for (const FindingSpan* span : incident.spans) {
-        if (span->finding.cause == lead.cause && span->finding.subject == lead.subject) {
+        if (span->finding.cause != incident.lead->finding.cause) {
+            continue;
+        }
+        if (span->time.from < first->time.from) {
+            first = span;
+        }
+        if (span->time.until > last->time.until) {
             last = span;
         }
     }
-    return last;
+    return {first, last};
 }
 
-/// Returns true if two rows have the same findings and the same height.
-bool hasSameRowLayout(const RecordedIncident& first, const RecordedIncident& second) {
-    const auto describe = [](const FindingSpan* span) {
-        return std::tie(span->finding.id, span->finding.text, span->finding.isAcknowledged,
-                        span->isResolved);
-    };
-    return first.heading == second.heading &&
-           std::ranges::equal(first.spans, second.spans, {}, describe, describe);
+std::vector<RecordedIncident> groupSharedSpans(
+    const std::vector<std::shared_ptr<const FindingSpan>>& findings) {
+    std::vector<const FindingSpan*> spans(findings.size());
+    std::ranges::transform(findings, spans.begin(), [](const auto& span) { return span.get(); });
+    return recording::groupSpans(spans);
 }
 
 }  // namespace
@@ -71,6 +77,18 @@ FindingsModel::FindingsModel(QObject* parent) : KeyedModel(parent) {}
 
 int FindingsModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_incidents.size());
+}
+
+int FindingsModel::columnCount(const QModelIndex& parent) const {
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant FindingsModel::headerData(int section, Qt::Orientation orientation, int role) const {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    return QStringList{tr("Severity"), tr("Incident"), tr("Began"), tr("Ended"), tr("Duration")}
+        .value(section);
 }
 
 QString FindingsModel::severityLabel(diagnosis::Severity severity) {
@@ -85,51 +103,86 @@ QString FindingsModel::severityLabel(diagnosis::Severity severity) {
     return tr("Info");
 }
 
-int FindingsModel::activeCount() const {
-    return static_cast<int>(
-        std::ranges::lower_bound(m_incidents, true, {}, &RecordedIncident::isResolved) -
-        m_incidents.begin());
+QString FindingsModel::formatState(int row, const FindingSpan& span) const {
+    if (span.isResolved) {
+        return span.finding.isNoLongerChecked() ? tr("No longer checked") : tr("Resolved");
+    }
+    if (row >= m_activeCount) {
+        return tr("Detected after the displayed time");
+    }
+    return span.finding.isAcknowledged ? tr("Acknowledged") : tr("Active");
 }
 
-QString FindingsModel::summarize(const FindingSpan& span) {
-    const diagnosis::Finding& finding = span.finding;
-    const QString severity = severityLabel(finding.severity);
-    const QString since = TextFormat::findingStart(span.time.from, finding.startMargin);
-    if (span.isResolved && finding.isNoLongerChecked()) {
-        return tr("%1 · No longer checked · Began %2").arg(severity, since);
+base::Duration FindingsModel::measure(int row, const FindingSpan& span) const {
+    const bool isGrowing = row < m_activeCount && !span.isResolved && !m_headline.hasEnded();
+    return timeBetween(span.time.from,
+                       isGrowing ? std::max(m_now, span.time.until) : span.time.until);
+}
+
+QString FindingsModel::formatDuration(int row, const FindingSpan& span) const {
+    const bool hasExactEnd = span.isResolved ? span.isEndObserved() : row < m_activeCount;
+    return TextFormat::age(measure(row, span), !span.finding.isStartObserved() || !hasExactEnd);
+}
+
+QString FindingsModel::formatCell(int row, int column) const {
+    const RecordedIncident& incident = incidentAt(row);
+    const auto [first, last] = findOuterSpans(incident);
+    switch (column) {
+        case Severity:
+            return severityLabel(incident.severity);
+        case Title:
+            return translateCapitalized(incident.heading);
+        case Began:
+            return TextFormat::startTime(first->time.from, !first->finding.isStartObserved());
+        case Ended:
+            if (row < m_activeCount) {
+                return formatState(row, *incident.lead);
+            }
+            if (last->finding.isNoLongerChecked()) {
+                return formatState(row, *last);
+            }
+            return last->isEndObserved()
+                       ? TextFormat::shortTime(last->time.until)
+                       : TextFormat::findingEnd(last->time.until, diagnosis::kUnboundedMargin);
+        default:
+            // Several findings have no common duration.
+            return incident.hasOwnHeading() ? tr("%1 findings").arg(incident.spans.size())
+                                            : formatDuration(row, *incident.lead);
     }
-    if (span.isResolved) {
-        return tr("%1 · Resolved · Began %2 · Ended %3")
-            .arg(severity, since, TextFormat::findingEnd(span.time.until, finding.endMargin));
+}
+
+QVariant FindingsModel::makeSortKey(int row, int column) const {
+    const RecordedIncident& incident = incidentAt(row);
+    const auto [first, last] = findOuterSpans(incident);
+    switch (column) {
+        case Severity:
+            // The first click on the header puts the critical incidents on top.
+            return -static_cast<int>(incident.severity);
+        case Title:
+            return formatCell(row, column);
+        case Began:
+            return qint64{first->time.from.time_since_epoch().count()};
+        case Ended: {
+            const base::WallTime end =
+                row < m_activeCount ? base::WallTime::max() : last->time.until;
+            return qint64{end.time_since_epoch().count()};
+        }
+        default:
+            return qint64{measure(row, *incident.lead).count()};
     }
-    return (finding.isAcknowledged ? tr("%1 · Acknowledged · Began %2")
-                                   : tr("%1 · Active · Began %2"))
-        .arg(severity, since);
 }
 
 QVariant FindingsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
     }
-    const RecordedIncident& incident = incidentAt(index.row());
     switch (role) {
         case Qt::DisplayRole:
-            return translateCapitalized(incident.heading);
-        case Qt::AccessibleTextRole:
-            return QStringLiteral("%1\n%2").arg(index.data().toString(),
-                                                index.data(SummaryRole).toString());
-        case SummaryRole: {
-            QStringList lines;
-            if (incident.hasOwnHeading()) {
-                lines << translateCapitalized(incident.lead->finding.text);
-            }
-            lines << summarize(*incident.lead);
-            const FindingSpan* last = findLastPeriod(incident);
-            if (last != incident.lead) {
-                lines << tr("Last period: %1").arg(summarize(*last));
-            }
-            return lines.join(QLatin1Char('\n'));
-        }
+            return formatCell(index.row(), index.column());
+        case Qt::ToolTipRole:
+            return TextFormat::toolTip(formatCell(index.row(), Title));
+        case SortRole:
+            return makeSortKey(index.row(), index.column());
         default:
             return {};
     }
@@ -137,7 +190,7 @@ QVariant FindingsModel::data(const QModelIndex& index, int role) const {
 
 Acknowledgment FindingsModel::acknowledgmentAt(int row) const {
     const RecordedIncident& incident = incidentAt(row);
-    if (incident.isResolved()) {
+    if (row >= m_activeCount) {
         return {};
     }
     return {incident.lead->finding, incident.nodes, *m_status};
@@ -150,6 +203,7 @@ void FindingsModel::apply(const std::vector<events::FeedRecord>& reports) {
             m_status = update->status;
             m_clock = WallClock::fromRecord(report);
             m_headline = {m_status, m_clock};
+            m_now = m_clock.wall;
             hasChanged = true;
         }
     }
@@ -159,8 +213,11 @@ void FindingsModel::apply(const std::vector<events::FeedRecord>& reports) {
     }
 }
 
-base::WallTime FindingsModel::observedAt() const {
-    return m_clock.toWallTime(m_status->connectionLostSince.value_or(m_clock.instant));
+void FindingsModel::tick(base::WallTime now) {
+    m_now = now;
+    if (m_activeCount > 0) {
+        Q_EMIT dataChanged(index(0, Duration), index(m_activeCount - 1, Duration));
+    }
 }
 
 void FindingsModel::setHistory(const HistoryModel& history) {
@@ -203,28 +260,51 @@ std::vector<FindingsModel::SpanRef> FindingsModel::collectFindings() const {
     return spans;
 }
 
+std::vector<FindingsModel::SpanRef> FindingsModel::collectLaterFindings(
+    const std::vector<SpanRef>& known) const {
+    if (m_cursor == base::WallTime::max()) {
+        return {};
+    }
+    std::set<std::string_view> ids;
+    for (const SpanRef& span : known) {
+        ids.insert(span->finding.id);
+    }
+    std::vector<SpanRef> spans;
+    for (const FindingSpan& span : m_summary->findings) {
+        if (span.time.until > m_cursor && overlaps(span.time, m_range) &&
+            !ids.contains(span.finding.id)) {
+            spans.emplace_back(m_summary, &span);
+        }
+    }
+    return spans;
+}
+
 void FindingsModel::updateRows() {
     std::vector<SpanRef> findings = collectFindings();
-    std::vector<const FindingSpan*> spans(findings.size());
-    std::ranges::transform(findings, spans.begin(), [](const SpanRef& span) { return span.get(); });
-    std::vector<RecordedIncident> rows = recording::groupSpans(spans);
+    std::vector<RecordedIncident> rows = groupSharedSpans(findings);
     std::erase_if(rows, [this](const RecordedIncident& incident) {
         return incident.isResolved() && !overlaps(incident.extent, m_range);
     });
+    const auto active = std::ranges::count(rows, false, &RecordedIncident::isResolved);
+    // Later findings are grouped separately, so that they do not change an active heading.
+    const std::vector<SpanRef> later = collectLaterFindings(findings);
+    std::ranges::move(groupSharedSpans(later), std::back_inserter(rows));
+    findings.insert(findings.end(), later.begin(), later.end());
     std::ranges::stable_sort(
-        std::ranges::find_if(rows, &RecordedIncident::isResolved), rows.end(), std::greater(),
+        rows.begin() + active, rows.end(), std::greater(),
         [](const RecordedIncident& incident) { return incident.lead->time.from; });
     const auto update = [&] {
         m_findings = std::move(findings);
         m_incidents = std::move(rows);
+        m_activeCount = static_cast<int>(active);
     };
-    if (!std::ranges::equal(rows, m_incidents, hasSameRowLayout)) {
+    if (!std::ranges::equal(rows, m_incidents, {}, &RecordedIncident::id, &RecordedIncident::id)) {
         changeRows(
             update, [this](int row) { return keyAt(row); },
             [this](const std::optional<QString>& key) { return key ? findRow(*key) : -1; });
     } else if (!rows.empty()) {
         update();
-        Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
     }
     Q_EMIT rowsUpdated();
 }
@@ -240,16 +320,11 @@ void FindingsModel::clear() {
     m_headline = {};
     m_clock = {};
     m_incidents.clear();
+    m_activeCount = 0;
     m_findings.clear();
     endResetModel();
     Q_EMIT rowsUpdated();
     Q_EMIT statusUpdated();
-}
-
-int FindingsModel::countBySeverity(diagnosis::Severity severity) const {
-    return static_cast<int>(std::ranges::count(m_incidents.begin(),
-                                               m_incidents.begin() + activeCount(), severity,
-                                               &RecordedIncident::severity));
 }
 
 std::optional<QString> FindingsModel::keyAt(int row) const {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QAbstractListModel>
+#include <QAbstractTableModel>
 #include <vector>
 
 #include "engine/events/feed.h"
@@ -12,20 +12,21 @@
 
 namespace swimscope::gui {
 
-/// List of incidents, plus the cluster headline. The active incidents of the displayed instant come
-/// first, the most severe first. The incidents of the history's range that had ended by then
-/// follow, most recent first. A row displays the heading, and its key is the incident's ID.
-class FindingsModel final : public KeyedModel<QAbstractListModel> {
+/// Table of incidents, plus the cluster headline. The active incidents of the displayed instant
+/// come first, the most severe first. The other incidents of the history's range follow, most
+/// recent first. During a replay, they include the later ones. The key of a row is the incident's
+/// ID.
+class FindingsModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
-    enum Role {
-        /// QString: the lines below the heading, about the lead and the other active causes.
-        SummaryRole = Qt::UserRole + 1,
-    };
+    enum Column { Severity, Title, Began, Ended, Duration, ColumnCount };
+    enum Role { SortRole = Qt::UserRole + 1 };
 
     explicit FindingsModel(QObject* parent = nullptr);
     int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     /// `row` must exist. The result is valid until the next rowsUpdated().
     const recording::RecordedIncident& incidentAt(int row) const {
@@ -36,14 +37,14 @@ public:
     void apply(const std::vector<events::FeedRecord>& reports);
     /// Takes the resolved findings, the range and the cursor from `history`.
     void setHistory(const HistoryModel& history);
+    /// Advances the durations of the active findings.
+    void tick(base::WallTime now);
     void clear();
     const ClusterHeadline& headline() const { return m_headline; }
     /// Returns the latest status, or null before the first update.
     const diagnosis::ClusterStatusRef& status() const { return m_status; }
     /// Returns the number of active incidents, which occupy the first rows.
-    int activeCount() const;
-    /// Returns the number of active incidents with the given severity.
-    int countBySeverity(diagnosis::Severity severity) const;
+    int activeCount() const { return m_activeCount; }
     /// Returns the ID of the row's incident, or nullopt if `row` is out of range.
     std::optional<QString> keyAt(int row) const;
     /// Returns the row that has the finding with this ID, or -1 if there is none.
@@ -54,17 +55,15 @@ public:
     std::optional<base::WallTime> updatedAt() const {
         return m_status ? std::optional(m_clock.wall) : std::nullopt;
     }
-    /// Returns the time of the data in that update, which is earlier while the connection is lost.
-    /// Requires an update.
-    base::WallTime observedAt() const;
     /// Formats an incident for pasting into a ticket: the heading and all findings, in UTC.
     QString toPlainText(int row) const;
     /// Returns one record for each finding of the incidents.
     ExportTable exportRows(const QList<int>& rows) const;
     /// Returns the translated name of a severity.
     static QString severityLabel(diagnosis::Severity severity);
-    /// Returns the severity, the state and the period of a finding in one line.
-    static QString summarize(const recording::FindingSpan& span);
+    /// Return the state, such as "Active", and the duration of `span`, which is a finding of `row`.
+    QString formatState(int row, const recording::FindingSpan& span) const;
+    QString formatDuration(int row, const recording::FindingSpan& span) const;
 
 Q_SIGNALS:
     /// Emitted when the headline may have changed.
@@ -76,11 +75,18 @@ private:
     using SpanRef = std::shared_ptr<const recording::FindingSpan>;
 
     std::vector<SpanRef> collectFindings() const;
+    /// Returns the recorded findings that the replay has not reached, and so are not in `known`.
+    std::vector<SpanRef> collectLaterFindings(const std::vector<SpanRef>& known) const;
+    QString formatCell(int row, int column) const;
+    QVariant makeSortKey(int row, int column) const;
+    base::Duration measure(int row, const recording::FindingSpan& span) const;
     void updateRows();
 
     std::vector<SpanRef> m_findings;
     /// Points into m_findings.
     std::vector<recording::RecordedIncident> m_incidents;
+    int m_activeCount = 0;
+    base::WallTime m_now{};
     HistoryModel::SummaryRef m_summary = std::make_shared<const recording::Summary>();
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
     base::WallTime m_cursor = base::WallTime::max();

@@ -2,7 +2,6 @@
 
 #include <QStringList>
 
-#include "engine/diagnosis/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/text_format.h"
@@ -61,29 +60,6 @@ QString TimelineText::describeMark(const recording::SummaryEvent& event) {
         .arg(TextFormat::shortTime(event.at), translatePhrase(event.text));
 }
 
-QString TimelineText::bandTitle(const recording::IncidentBand& band) {
-    return tr("[%1] %2", "number and title")
-        .arg(band.number)
-        .arg(translateCapitalized(band.incident.heading));
-}
-
-QString TimelineText::findingTime(const recording::FindingSpan& span,
-                                  const recording::TimeRange& range, bool isLive) {
-    const auto format = [&range](base::WallTime at) {
-        return (range.contains(at) ? TextFormat::timeOfDay(at) : TextFormat::shortTime(at))
-            .toStdString();
-    };
-    const QString start =
-        translatePhrase(diagnosis::formatStart(span.time.from, span.finding.startMargin, format));
-    if (isLive && !span.isResolved) {
-        return (span.finding.isAcknowledged ? tr("acknowledged, began %1") : tr("active, began %1"))
-            .arg(start);
-    }
-    const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
-    return (isExact ? tr("%1, lasted %2", "start time and duration") : tr("%1, lasted at least %2"))
-        .arg(start, TextFormat::duration(span.time.length()));
-}
-
 QString TimelineText::describeBand(const recording::IncidentBand& band, bool isLive) {
     const recording::FindingSpan& lead = *band.incident.lead;
     const diagnosis::Finding& finding = lead.finding;
@@ -96,7 +72,8 @@ QString TimelineText::describeBand(const recording::IncidentBand& band, bool isL
         pattern = tr("%1, active when last observed");
     }
     const recording::TimeRange& time = lead.time;
-    QStringList lines{bandTitle(band), pattern.arg(FindingsModel::severityLabel(finding.severity)),
+    QStringList lines{translateCapitalized(band.incident.heading),
+                      pattern.arg(FindingsModel::severityLabel(finding.severity)),
                       tr("Began %1").arg(TextFormat::findingStart(time.from, finding.startMargin))};
     if (lead.isResolved && !finding.isNoLongerChecked()) {
         lines << tr("Ended %1").arg(TextFormat::findingEnd(time.until, finding.endMargin));

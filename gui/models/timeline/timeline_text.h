@@ -22,13 +22,9 @@ public:
     static QString describeRtt(const recording::RttRollup& rollup);
     static QString describeMark(const recording::SummaryEvent& event);
 
-    /// Returns the start of a finding, with its duration unless it is active. The day is omitted if
-    /// the time axis of `range` shows it. `isLive` is true while a session runs.
-    static QString findingTime(const recording::FindingSpan& span,
-                               const recording::TimeRange& range, bool isLive);
-    /// Returns the number and heading of an incident, its lead, and its other active causes.
+    /// Returns the heading of an incident and the state of its lead. `isLive` is true while a
+    /// session runs.
     static QString describeBand(const recording::IncidentBand& band, bool isLive);
-    static QString bandTitle(const recording::IncidentBand& band);
 
     static QString rowLabel(const recording::LaneRow& row);
     /// Returns the label of a row and its most recent problems, for screen readers.

@@ -10,6 +10,7 @@
 #include <QScrollBar>
 #include <QShortcut>
 #include <QTextBoundaryFinder>
+#include <QTimer>
 #include <QToolButton>
 #include <algorithm>
 #include <utility>
@@ -124,19 +125,41 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     QWidget* details = makeDetails(form);
     column->addWidget(m_detailsButton, 0, Qt::AlignLeft);
     column->addWidget(details);
-    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("joinScroll"), form);
-    scroll->setFixedHeight(0);
-    addForm(scroll);
-    onWidgetEvents(*form, {QEvent::LayoutRequest},
-                   [this, scroll] { fitFormToScreen(*this, *scroll); });
+    column->addStretch(1);
+    m_scroll = makeScrollArea(this, QStringLiteral("joinScroll"), form);
+    m_scroll->setFixedHeight(0);
+    addForm(m_scroll);
     details->hide();
-    connect(m_detailsButton, &QPushButton::toggled, details, &QWidget::setVisible);
+    connect(m_detailsButton, &QPushButton::toggled, this,
+            [this, details](bool isChecked) { showDetails(*details, isChecked); });
+    if (m_comparison) {
+        connect(m_comparison, &MetadataComparison::edited, m_meta, &MetadataEditor::setBytes);
+    }
+    // Enter would activate the default button, which cancels the join.
+    for (QLineEdit* field : form->findChildren<QLineEdit*>()) {
+        auto* enter = new QShortcut(field);
+        enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
+        enter->setContext(Qt::WidgetShortcut);
+        connect(enter, &QShortcut::activated, this, [this] { focusConfirmButton(); });
+    }
     onWidgetEvents(*this, {QEvent::Resize}, [this] { keepAboveScreenBottom(*this); });
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
     layout()->setSizeConstraint(QLayout::SetFixedSize);
     validate();
     ensurePolished();
-    fitFormToScreen(*this, *scroll);
+    // The fields must not move up when an edit removes a risk.
+    m_mainRisk->setAlignment(Qt::AlignTop);
+    m_mainRisk->setVisible(!m_mainRisk->text().isEmpty());
+    m_mainRisk->setMinimumHeight(std::max(0, m_mainRisk->heightForWidth(form->minimumWidth())));
+    fitFormToScreen(*this, *m_scroll);
+}
+
+void JoinDialog::showDetails(QWidget& details, bool isVisible) {
+    details.setVisible(isVisible);
+    fitFormToScreen(*this, *m_scroll);
+    // Queued, because the scroll range follows the next layout.
+    QTimer::singleShot(0, this,
+                       [this] { m_scroll->verticalScrollBar()->setValue(m_detailsButton->y()); });
 }
 
 QWidget* JoinDialog::makeOverride(const events::JoinRisk& risk, QWidget* form) {
@@ -156,11 +179,6 @@ QLayout* JoinDialog::makeNameRow(QWidget* form) {
     m_name = makeWidget<QLineEdit>(form, QStringLiteral("joinName"));
     m_name->setText(TextFormat::escapeName(m_plan.name));
     connect(m_name, &QLineEdit::textChanged, this, &JoinDialog::validate);
-    // Enter would activate the default button, which cancels the join.
-    auto* enter = new QShortcut(m_name);
-    enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
-    enter->setContext(Qt::WidgetShortcut);
-    connect(enter, &QShortcut::activated, this, [this] { focusConfirmButton(); });
     m_nameError = makeParagraph(form, QStringLiteral("joinNameError"), FontRole::Small, "error");
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(12);
@@ -186,7 +204,7 @@ QWidget* JoinDialog::makeDetails(QWidget* form) {
                "no join."));
     }
     if (m_plan.hasProgramRisk()) {
-        column->addLayout(makePayloadEditors(details));
+        column->insertLayout(0, makePayloadEditors(details));
     }
     // Accents on capital letters extend above the line.
     notes->setContentsMargins(0, 1, 0, 1);
@@ -265,7 +283,7 @@ void JoinDialog::updateRisks() {
     for (QString& text : others) {
         text.prepend(QStringLiteral("• "));
     }
-    setTextOrHide(*m_mainRisk, mainRisks.join(u'\n'));
+    m_mainRisk->setText(mainRisks.join(u'\n'));
     setTextOrHide(*m_otherRisks, others.join(u'\n'));
 }
 
@@ -288,7 +306,7 @@ QString JoinDialog::validateName() {
     }
     setStyleProperty(*m_name, "validity", QLatin1String(error.isEmpty() ? "" : "wrong"));
     m_name->setAccessibleDescription(error);
-    setTextOrHide(*m_nameError, error);
+    m_nameError->setText(error);
     return error;
 }
 
@@ -311,6 +329,8 @@ QString JoinDialog::validatePayloads() {
     }
     if (m_comparison && metaError.isEmpty()) {
         m_comparison->setLocalMetadata(edits().meta.value_or(m_plan.meta));
+    } else if (m_comparison && !m_meta->isVisible()) {
+        m_comparison->showError(metaError);
     }
     QString error = firstReason({metaError, ackError});
     setDisabledReason(*m_detailsButton, reasonIf(m_detailsButton->isChecked(), error));

@@ -10,6 +10,7 @@ class QCheckBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
+class QScrollArea;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -18,8 +19,8 @@ class MetadataComparison;
 class MetadataEditor;
 
 /// Shows a join plan and asks for consent. The dialog starts with the main risk, the risks that
-/// need a check box, the name and, for an unknown program, a comparison of the metadata. The other
-/// risks and the payload editors are under Details.
+/// need a check box, the name and, for an unknown program, the metadata fields. The other
+/// risks and the payload editors are under Details. Only that button resizes the dialog.
 class JoinDialog final : public ConfirmDialog {
     Q_OBJECT
 
@@ -48,6 +49,7 @@ private:
     QWidget* makeDetails(QWidget* form);
     /// Shows one payload at a time, so that the dialog fits a small screen.
     QLayout* makePayloadEditors(QWidget* form);
+    void showDetails(QWidget& details, bool isVisible);
     void showSelectedPayload();
     void updateRisks();
     /// Each returns the reason why the join is blocked, or an empty string.
@@ -58,6 +60,7 @@ private:
 
     const events::JoinPlan m_plan;
     const NameLookup m_isNameInUse;
+    QScrollArea* m_scroll;
     QLabel* m_mainRisk;
     QLineEdit* m_name;
     QLabel* m_nameError;

@@ -1,8 +1,9 @@
 #include "gui/pages/connect/metadata_comparison.h"
 
-#include <QHeaderView>
-#include <QTextDocument>
-#include <algorithm>
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpressionValidator>
 #include <cstddef>
 #include <utility>
 
@@ -11,16 +12,16 @@
 #include "engine/app_protocols/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/widgets/style/theme.h"
+#include "gui/models/connection/metadata_field.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 
 namespace {
 
-constexpr int kLocalMetadataColumn = 2;
-constexpr int kVisibleMetadataRows = 4;
-/// Vertical space around the text of a row, in pixels.
-constexpr int kMetadataRowPadding = 6;
+constexpr int kMetadataKeyWidth = 130;
+constexpr int kPeerValueWidth = 210;
 constexpr std::size_t kMetadataPreviewChars = 80;
 
 QString previewMetadata(base::BytesView meta) {
@@ -36,74 +37,104 @@ QString previewMetadata(base::BytesView meta) {
 
 MetadataComparison::MetadataComparison(const NodeName& peerName, base::Bytes peerMeta,
                                        QWidget* parent)
-    : QTableWidget(0, 3, parent), m_peerMeta(std::move(peerMeta)) {
+    : QWidget(parent), m_peerMeta(std::move(peerMeta)), m_grid(new QGridLayout) {
     setObjectName(QStringLiteral("joinComparison"));
     setAccessibleName(tr("Metadata"));
-    setHorizontalHeaderLabels({tr("Metadata field"), peerName.escaped(), tr("Local node")});
-    setEditTriggers(NoEditTriggers);
-    setSelectionMode(NoSelection);
-    setTabKeyNavigation(false);
-    setShowGrid(false);
-    setWordWrap(false);
-    verticalHeader()->hide();
-    verticalHeader()->setMinimumSectionSize(0);
-    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + kMetadataRowPadding);
-    horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    horizontalHeader()->setSectionsClickable(false);
-    horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    horizontalHeader()->setTextElideMode(Qt::ElideMiddle);
+    m_note = makeParagraph(this, QStringLiteral("joinFieldNote"), FontRole::Small);
+    makeColumnLayout(this, {m_grid, m_note}, {.spacing = 6});
+    m_grid->setHorizontalSpacing(20);
+    m_grid->setVerticalSpacing(4);
+    m_grid->setColumnStretch(2, 1);
+    int column = 0;
+    for (const QString& heading : {tr("Metadata"), peerName.escaped(), tr("Local node")}) {
+        m_grid->addWidget(makeCell(heading, kPeerValueWidth, FontRole::SmallStrong, "secondary"), 0,
+                          column++);
+    }
+    for (const auto& [key, value] : app_protocols::readDisplayTags(m_peerMeta)) {
+        // A remote engine can send more than memberlist's 512 bytes.
+        if (m_fields.size() < app_protocols::kMaxMetaFields) {
+            addField(key, value);
+        }
+    }
+    if (m_fields.empty()) {
+        m_wholeValue = addRow(tr("Whole value"), previewMetadata(m_peerMeta));
+        setDisabledReason(*m_wholeValue, tr("Edit the whole value under Details."));
+    }
+}
+
+QLabel* MetadataComparison::makeCell(const QString& text, int width, FontRole role,
+                                     const char* tone) {
+    QLabel* cell = makeLabel(this, QStringLiteral("joinFieldCell"), role, tone);
+    cell->setText(elideMiddle(text, cell->font(), scaled(width)));
+    if (cell->text() != text) {
+        cell->setToolTip(TextFormat::toolTip(text));
+    }
+    return cell;
+}
+
+QLineEdit* MetadataComparison::addRow(const QString& name, const QString& peerValue) {
+    const int row = m_grid->rowCount();
+    auto* editor = makeWidget<QLineEdit>(this, QStringLiteral("joinField"));
+    editor->setAccessibleName(name);
+    m_grid->addWidget(makeCell(name, kMetadataKeyWidth, FontRole::Body, "secondary"), row, 0);
+    m_grid->addWidget(makeCell(peerValue, kPeerValueWidth, FontRole::Body, nullptr), row, 1);
+    m_grid->addWidget(editor, row, 2);
+    return editor;
+}
+
+void MetadataComparison::addField(const std::string& key, const std::string& peerValue) {
+    QLineEdit* editor =
+        addRow(TextFormat::escapeForDisplay(key), TextFormat::escapeForDisplay(peerValue));
+    if (app_protocols::detectPayloadFormat(m_peerMeta) == app_protocols::PayloadFormat::TagText) {
+        const QRegularExpression word(QStringLiteral("\\S*"));
+        editor->setValidator(new QRegularExpressionValidator(word, editor));
+    }
+    connect(editor, &QLineEdit::textEdited, this, [this, key](const QString& text) {
+        m_meta = setMetadataField(m_meta, m_peerMeta, key, text.trimmed().toStdString());
+        Q_EMIT edited(base::Bytes(m_meta));
+    });
+    m_fields.emplace(key, editor);
 }
 
 void MetadataComparison::setLocalMetadata(base::BytesView meta) {
-    const app_protocols::Tags peerFields = app_protocols::readDisplayTags(m_peerMeta);
-    const app_protocols::Tags localFields = app_protocols::readDisplayTags(meta);
-    setRowCount(0);
-    m_missingFields.clear();
-    if (peerFields.empty()) {
-        addRow({tr("Whole value"), previewMetadata(m_peerMeta), previewMetadata(meta)});
-    } else if (!meta.empty()) {
-        addFormatRowIfDifferent(meta);
-    }
-    for (const auto& [key, value] : peerFields) {
-        // A remote engine can send more than memberlist's 512 bytes.
-        if (std::cmp_equal(rowCount(), app_protocols::kMaxMetaFields)) {
-            break;
-        }
-        const auto local = localFields.find(key);
-        const bool isMissing = local == localFields.end();
-        addRow({TextFormat::escapeForDisplay(key), TextFormat::escapeForDisplay(value),
-                isMissing ? tr("Missing") : TextFormat::escapeForDisplay(local->second)});
-        if (isMissing) {
-            m_missingFields.push_back(key);
-            item(rowCount() - 1, kLocalMetadataColumn)->setForeground(theme().warning);
-        }
-    }
-    ensurePolished();
-    setFixedHeight(horizontalHeader()->sizeHint().height() + 2 * frameWidth() +
-                   std::min(rowCount(), kVisibleMetadataRows) *
-                       verticalHeader()->defaultSectionSize());
-}
-
-void MetadataComparison::addFormatRowIfDifferent(base::BytesView meta) {
-    const base::Phrase peerFormat = app_protocols::decodePayload(m_peerMeta).describeFormat();
-    const base::Phrase localFormat = app_protocols::decodePayload(meta).describeFormat();
-    if (peerFormat == localFormat) {
+    m_meta = base::toBytes(meta);
+    if (m_wholeValue) {
+        m_wholeValue->setText(previewMetadata(meta));
+        m_wholeValue->setCursorPosition(0);
+        showNote(tr("Edit the whole value under Details."), "secondary");
         return;
     }
-    addRow({tr("Format differs"), translatePhrase(peerFormat), translatePhrase(localFormat)});
-    for (int column = 0; column < columnCount(); ++column) {
-        item(rowCount() - 1, column)->setForeground(theme().warning);
+    app_protocols::Tags localFields = app_protocols::readDisplayTags(meta);
+    m_missingFields.clear();
+    for (const auto& [key, editor] : m_fields) {
+        const bool isMissing = !localFields.contains(key);
+        if (isMissing) {
+            m_missingFields.push_back(key);
+        }
+        editor->setPlaceholderText(isMissing ? tr("Missing") : tr("Empty"));
+        if (editor != window()->focusWidget()) {
+            editor->setText(TextFormat::escapeForDisplay(localFields[key]));
+        }
+    }
+    const base::Phrase peerFormat = app_protocols::decodePayload(m_peerMeta).describeFormat();
+    const base::Phrase localFormat = app_protocols::decodePayload(meta).describeFormat();
+    if (!meta.empty() && peerFormat != localFormat) {
+        showNote(tr("The peer uses %1, but the local node uses %2.")
+                     .arg(translatePhrase(peerFormat), translatePhrase(localFormat)),
+                 "error");
+    } else {
+        showNote(tr("The program may act on these values, for example by connecting to a port."),
+                 "secondary");
     }
 }
 
-void MetadataComparison::addRow(const QStringList& texts) {
-    const int row = rowCount();
-    insertRow(row);
-    for (int column = 0; column < texts.size(); ++column) {
-        auto* cell = new QTableWidgetItem(texts[column]);
-        cell->setToolTip(Qt::convertFromPlainText(texts[column], Qt::WhiteSpaceNormal));
-        setItem(row, column, cell);
-    }
+void MetadataComparison::showError(const QString& error) {
+    showNote(error, "error");
+}
+
+void MetadataComparison::showNote(const QString& text, const char* tone) {
+    m_note->setText(text);
+    setStyleProperty(*m_note, "tone", QLatin1String(tone));
 }
 
 }  // namespace swimscope::gui

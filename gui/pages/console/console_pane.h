@@ -7,7 +7,7 @@
 #include "gui/pages/table_page.h"
 
 class QLabel;
-class QSplitter;
+class QPushButton;
 class QTableView;
 
 namespace swimscope::gui {
@@ -16,8 +16,8 @@ class ConsoleModel;
 class MessageComposer;
 class MessageInspector;
 
-/// The Console: the list of events and messages and the inspector of a message, above the composer.
-/// The list follows new rows until the user scrolls up.
+/// The Console: the list of events and messages above the composer.
+/// The list follows new rows until the user scrolls up, and then counts them.
 class ConsolePane final : public TablePage {
     Q_OBJECT
 
@@ -27,6 +27,8 @@ public:
     MessageComposer& composer() { return *m_composer; }
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
+    /// Makes the message in this row of the model the current item.
+    void selectMessage(int row);
     /// Hides what the source does not provide.
     void setCapabilities(const events::Capabilities& capabilities);
     ExportTable exportRows(RowScope which) const override;
@@ -36,33 +38,38 @@ Q_SIGNALS:
     /// Emitted when the selection or the selected message may have changed. `message` is null
     /// without a selection.
     void messageSelected(const swimscope::events::MessageRef& message);
-    void nodeActivated(const std::optional<NodeName>& name);
-    void findingsRequested();
+    /// Emitted when the user selects the row of an event.
+    void nodeSelected(const NodeName& name);
+    void findingSelected(const QString& id);
     /// Emitted to go to the time of an activated event.
     void timeRequested(base::WallTime time);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeLogPane();
-    void addToggles();
+    void makeHeader();
+    void makeGroupButton();
+    void makeTable();
+    void labelGroupButton();
     void followNewRows();
+    void markRowsSeen();
+    void refreshNewRows();
     void selectSentMessage(int row);
     void activateCurrentRow();
     void applyFilter();
-    void inspectCurrentRow();
-    void fitToWidth();
+    /// Returns -1 unless exactly one row is selected.
+    int selectedRow() const;
+    void announceSelection();
+    void refreshInspector();
     void refresh();
 
     ConsoleModel& m_model;
-    events::Capabilities m_capabilities;
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
-    QSplitter* m_splitter;
-    QList<QWidget*> m_toggles;
-    QWidget* m_findingsToggle;
+    QPushButton* m_groups;
+    QAction* m_showFindings;
+    QPushButton* m_newRows;
     FilterBar* m_filter;
     /// Explains why older rows are missing.
     QLabel* m_note;
@@ -70,8 +77,8 @@ private:
     QLabel* m_empty;
     /// True from a send until its row appears. That row is then selected to show its results.
     bool m_isAwaitingSentRow = false;
-    /// The row that a send has selected. It opens the inspector only when the user selects it.
-    QPersistentModelIndex m_sentRow;
+    /// The rows after this one count as new.
+    QPersistentModelIndex m_lastSeenRow;
     bool m_isAtEnd = true;
 };
 

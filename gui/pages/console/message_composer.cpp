@@ -18,8 +18,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// In pixels at 100% zoom. The form wraps if less width remains for the payload and its buttons.
-constexpr int kMinPayloadRowWidth = 460;
+/// In pixels at 100% zoom. The form wraps if less width remains for the payload and its format.
+constexpr int kMinPayloadRowWidth = 220;
 constexpr qsizetype kMaxRecalledPayloads = 100;
 
 QString labelRemedy(SendLock::Remedy remedy) {
@@ -42,6 +42,10 @@ bool hasRecipientList(events::Delivery method) {
 
 bool hasSerfName(events::Delivery method) {
     return method == events::Delivery::UserEvent || method == events::Delivery::Query;
+}
+
+bool hasDraftInput(const MessageDraft& draft) {
+    return !draft.message.payload.isEmpty() || !draft.message.name.isEmpty() || draft.payloadError;
 }
 
 /// Serf agents parse every user message as a Serf message.
@@ -76,13 +80,17 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
                    [&payload] { fitPayloadPlaceholder(payload); });
     makeNoteRow();
     makeOptionsRow();
-    QLayout* address = makeRowLayout(
-        nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
-    address->setAlignment(Qt::AlignBottom);
-    m_fields = makeRowLayout(nullptr, {address, {makePayloadRow(), 1}}, {.spacing = 8});
-    makeColumnLayout(this, {m_noteRow, m_options, m_fields},
-                     {.margins = {12, 6, 12, 6}, .spacing = 4});
-    onWidgetEvents(*this, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
+    makeForm();
+    makeSendButtons();
+    m_lockReason = makeParagraph(this, QStringLiteral("composerLock"), FontRole::Body, "secondary");
+    m_lockReason->setFocusPolicy(Qt::ClickFocus);
+    QLayout* row = makeRowLayout(nullptr,
+                                 {{m_form, 1},
+                                  {m_lockReason, 1},
+                                  {m_unlock, 0, Qt::AlignBottom},
+                                  {m_send, 0, Qt::AlignBottom}},
+                                 {.spacing = 8});
+    makeColumnLayout(this, {m_noteRow, m_options, row}, {.margins = {12, 8, 12, 8}, .spacing = 6});
 
     for (QWidget* field : findChildren<QWidget*>()) {
         field->installEventFilter(this);
@@ -119,31 +127,39 @@ void MessageComposer::makeOptionsRow() {
 }
 
 void MessageComposer::updateWrapping() {
+    // QComboBox caches the minimum width of its first items.
+    m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
     const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
-    const bool fits = width() - addressWidth >= scaled(kMinPayloadRowWidth);
+    const bool fits = m_form->width() - addressWidth >= scaled(kMinPayloadRowWidth);
     m_fields->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
-QLayout* MessageComposer::makePayloadRow() {
+void MessageComposer::makeForm() {
     m_showOptions = makeButton(this, QStringLiteral("payloadOptionsButton"), nullptr,
                                QStringLiteral("settings"));
     m_showOptions->setCheckable(true);
     m_showOptions->setAccessibleName(tr("Format and options"));
     m_showOptions->setToolTip(m_showOptions->accessibleName());
+    QLayout* address = makeRowLayout(
+        nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
+    address->setAlignment(Qt::AlignBottom);
+    QLayout* payload = makeRowLayout(nullptr, {{m_editor, 1}, {m_showOptions, 0, Qt::AlignBottom}},
+                                     {.spacing = 8});
+    m_form = makeWidget<QWidget>(this, QStringLiteral("composerForm"));
+    m_form->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_fields = makeRowLayout(m_form, {address, {payload, 1}}, {.spacing = 8});
+    onWidgetEvents(*m_form, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
+}
+
+void MessageComposer::makeSendButtons() {
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
-    m_send = makeButton(this, QStringLiteral("sendButton"), "primary", QStringLiteral("send"));
+    m_send = makeButton(this, QStringLiteral("sendButton"), "primary");
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
     connect(m_unlock, &QPushButton::clicked, this, [this] {
         if (const auto lock = findLock(delivery())) {
             Q_EMIT unlockRequested(lock->remedy);
         }
     });
-    return makeRowLayout(nullptr,
-                         {{m_editor, 1},
-                          {m_showOptions, 0, Qt::AlignBottom},
-                          {m_unlock, 0, Qt::AlignBottom},
-                          {m_send, 0, Qt::AlignBottom}},
-                         {.spacing = 8});
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
@@ -355,21 +371,37 @@ void MessageComposer::refresh() {
     m_recipients->setVisible(hasRecipientList(method));
     m_serfFields->refresh(current);
     m_serfFields->nameField()->setVisible(hasSerfName(method));
+    refreshLock(current);
     refreshOptions(current.message);
     refreshNote(current, error);
-    const auto lock = findLock(method);
-    m_unlock->setText(lock ? labelRemedy(lock->remedy) : QString());
-    m_unlock->setAccessibleDescription(error);
-    m_unlock->setVisible(!m_unlock->text().isEmpty());
-    m_send->setText(sendButtonText(current.message));
+    const auto count = static_cast<int>(current.message.nodes.size());
+    m_send->setText(count > 1 ? tr("Send to %n node(s)", nullptr, count) : tr("Send"));
     setDisabledReason(*m_send, error);
+}
+
+void MessageComposer::refreshLock(const MessageDraft& current) {
+    const SendLock lock = findLock(current.message.delivery).value_or(SendLock());
+    m_lockReason->setText(lock.reason);
+    const bool showsForm = !m_directLock || !m_gossipLock || hasDraftInput(current);
+    QWidget* shown = showsForm ? m_form : m_lockReason;
+    QWidget* hidden = showsForm ? m_lockReason : m_form;
+    const bool movesFocus = !hidden->isHidden() && isAncestorOf(window()->focusWidget());
+    shown->show();
+    hidden->hide();
+    m_send->setVisible(showsForm);
+    m_unlock->setText(labelRemedy(lock.remedy));
+    m_unlock->setAccessibleDescription(lock.reason);
+    m_unlock->setVisible(!m_unlock->text().isEmpty());
+    if (movesFocus) {
+        setFocus();
+    }
 }
 
 void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     const bool isSerf = hasSerfName(message.delivery);
     m_serfFields->setVisible(isSerf);
     m_envelope->setVisible(!isSerf && canUseEnvelope());
-    m_options->setVisible(m_showOptions->isChecked());
+    m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
     // An option that changes the message must be evident while the row is hidden.
     const bool isCoalesced = message.coalesce && message.delivery == events::Delivery::UserEvent;
     const bool hasOptions = m_editor->hasEncodingOptions() || message.envelope || isCoalesced;
@@ -380,12 +412,12 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
 void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
     const events::Delivery method = current.message.delivery;
     const bool isLocked = findLock(method).has_value();
-    const bool hasInput = !current.message.payload.isEmpty() || !current.message.name.isEmpty() ||
-                          current.payloadError;
+    const bool hasInput = hasDraftInput(current);
     // A draft that is only empty or locked is not an error of the user.
     const bool isRejected = !isLocked && !error.isEmpty();
     const bool isInputError = isRejected && (hasInput || !current.recipientError().isEmpty());
     const bool showsError = isLocked || isInputError;
+    m_noteRow->setVisible(!m_form->isHidden() && (showsError || m_showOptions->isChecked()));
     if (showsError) {
         m_note->setText(error);
     } else if (hasSerfName(method)) {
@@ -402,19 +434,6 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     m_size->setVisible(hasInput);
     setStyleProperty(*m_size, "tone",
                      QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
-}
-
-QString MessageComposer::sendButtonText(const OutgoingMessage& message) const {
-    constexpr qsizetype kMaxButtonName = 24;
-    const auto count = static_cast<int>(message.nodes.size());
-    QString name = escapeOrEmpty(firstNode(message.nodes));
-    if (count == 1 && name.size() <= kMaxButtonName) {
-        return tr("Send to %1").arg(name.replace(u'&', QLatin1String("&&")));
-    }
-    if (count > 0) {
-        return tr("Send to %n node(s)", nullptr, count);
-    }
-    return tr("Send");
 }
 
 QString MessageComposer::deliveryName(events::Delivery method) {
@@ -453,7 +472,9 @@ QString MessageComposer::describeDelivery(events::Delivery method) {
 
 /// A focus proxy would make the form itself a stop in the tab order.
 void MessageComposer::focusInEvent(QFocusEvent*) {
-    if (hasSerfName(delivery()) && draft().message.name.isEmpty()) {
+    if (m_form->isHidden()) {
+        m_lockReason->setFocus();
+    } else if (hasSerfName(delivery()) && draft().message.name.isEmpty()) {
         m_serfFields->nameField()->setFocus();
     } else {
         m_editor->textEdit().setFocus();

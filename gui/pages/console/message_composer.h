@@ -35,8 +35,8 @@ struct SendLock {
 /// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The focus
 /// goes to the first field that the message needs.
 ///
-/// The form is one row. It grows upward for a note, the options or a long payload, and wraps if the
-/// payload would be too narrow.
+/// The form is one row. It grows upward for an error, the options or a long payload, and wraps if
+/// the payload would be too narrow. While nothing can be sent, the reason replaces an empty draft.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -85,7 +85,8 @@ private:
     std::optional<SendLock> findLock(events::Delivery method) const;
     void makeNoteRow();
     void makeOptionsRow();
-    QLayout* makePayloadRow();
+    void makeForm();
+    void makeSendButtons();
     void updateWrapping();
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
@@ -106,8 +107,11 @@ private:
     void refresh();
     void refreshOptions(const OutgoingMessage& message);
     void refreshNote(const MessageDraft& current, const QString& error);
-    QString sendButtonText(const OutgoingMessage& message) const;
+    void refreshLock(const MessageDraft& current);
 
+    /// Exactly one of these is visible.
+    QWidget* m_form;
+    QLabel* m_lockReason;
     RecipientField* m_recipients;
     QComboBox* m_delivery;
     QList<events::Delivery> m_listedDeliveries;

@@ -20,9 +20,9 @@ namespace {
 constexpr int kMaxRecipientChips = 3;
 /// Width of the text of all chips together, in average characters.
 constexpr int kRecipientChipChars = 30;
-/// Width of the text field without and with chips, in average characters.
+/// Width of the text field, and of an empty one next to chips, in average characters.
 constexpr int kFirstRecipientChars = 26;
-constexpr int kNextRecipientChars = 10;
+constexpr int kNextRecipientChars = 3;
 constexpr QLatin1String kAllNodesKeyword("all");
 
 bool isLeftButtonRelease(const QEvent& event) {
@@ -88,7 +88,10 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
             &RecipientField::commitText, Qt::QueuedConnection);
     connect(m_text, &QLineEdit::returnPressed, this, &RecipientField::commitText,
             Qt::QueuedConnection);
-    connect(m_text, &QLineEdit::textChanged, this, &RecipientField::changed);
+    connect(m_text, &QLineEdit::textChanged, this, [this] {
+        updateChips();
+        Q_EMIT changed();
+    });
     setToolTip(
         tr("Enter a node name, a node filter such as tag.role:db, or all. Press Enter to add "
            "another recipient."));
@@ -212,17 +215,17 @@ void RecipientField::updateChips() {
     for (int i = 0; i < kMaxRecipientChips; ++i) {
         const QStringList entries = texts.mid(i, i + 1 < kMaxRecipientChips ? 1 : -1);
         const QString names = TextFormat::joinList(entries);
-        QString label = entries.size() > 1
-                            ? QStringLiteral("+%1").arg(entries.size())
-                            : fontMetrics().elidedText(names, Qt::ElideMiddle, width);
+        QString label = entries.size() > 1 ? QStringLiteral("+%1").arg(entries.size())
+                                           : elideMiddle(names, font(), width);
         m_chips[i]->setText(label.replace(u'&', QLatin1String("&&")) + QStringLiteral("  ×"));
         m_chips[i]->setAccessibleName(tr("Remove %1").arg(names));
         m_chips[i]->setToolTip(TextFormat::toolTip(m_chips[i]->accessibleName()));
         m_chips[i]->setVisible(i < shown);
     }
     m_text->setPlaceholderText(shown > 0 ? QString() : tr("To: node, filter or all"));
-    m_text->setMinimumWidth(fontMetrics().averageCharWidth() *
-                            (shown > 0 ? kNextRecipientChars : kFirstRecipientChars));
+    m_text->setMinimumWidth(
+        fontMetrics().averageCharWidth() *
+        (shown > 0 && m_text->text().isEmpty() ? kNextRecipientChars : kFirstRecipientChars));
     m_text->setAccessibleDescription(TextFormat::joinList(texts));
 }
 

@@ -1,173 +1,186 @@
 #include "gui/pages/findings/finding_card.h"
 
 #include <QAbstractItemView>
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include "engine/diagnosis/formatting.h"
 #include "engine/diagnosis/headline.h"
 #include "gui/models/common/engine_text.h"
-#include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
+#include "gui/pages/findings/list_section.h"
 #include "gui/pages/row_menu.h"
+#include "gui/widgets/property_grid.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"
+#include "gui/widgets/wrapping_label.h"
 
 namespace swimscope::gui {
-namespace {
 
-QString formatBulletList(const QStringList& lines) {
-    return lines.isEmpty() ? QString()
-                           : QStringLiteral("•  ") + lines.join(QStringLiteral("\n•  "));
-}
-
-/// A title is in the present tense, so that of a resolved finding needs a prefix.
-QString formatFindingTitle(const recording::FindingSpan& span) {
-    const QString title = translateCapitalized(span.finding.text);
-    return span.isResolved ? FindingCard::tr("[Resolved] %1").arg(title) : title;
-}
-
-/// Creates a widget with a heading and a paragraph, and returns the paragraph.
-QLabel* makeCardSection(QWidget* parent, const QString& name, const QString& heading) {
-    auto* section = makeWidget<QWidget>(parent, name + QStringLiteral("Section"));
-    QLabel* title = makeLabel(section, name + QStringLiteral("Title"), FontRole::Heading);
-    title->setText(heading);
-    QLabel* text = makeParagraph(section, name);
-    makeColumnLayout(section, {title, text}, {.margins = {0, 10, 0, 0}, .spacing = 6});
-    return text;
-}
-
-void setSectionText(QLabel& paragraph, const QString& text) {
-    paragraph.setText(text);
-    paragraph.parentWidget()->setVisible(!text.isEmpty());
-}
-
-}  // namespace
-
-FindingCard::FindingCard(QWidget* parent) : QFrame(parent) {
+FindingCard::FindingCard(const FindingsModel& model, const HistoryModel& history, QWidget* parent)
+    : InspectorView(parent), m_model(model), m_history(history) {
     setObjectName(QStringLiteral("findingDetails"));
-    setProperty("panel", QStringLiteral("side"));
-    QWidget* header = makeHeader();
-    QScrollArea* scroll = makeScrollArea(this, QStringLiteral("findingScroll"), makeBody());
-    makeColumnLayout(this, {header, {scroll, 1}, makeFooter()}, {.margins = {1, 0, 0, 0}});
-    updateRecheckAccessibleName();
-    setPollEnabled(m_recheckButton->isEnabledTo(this));
+    setAccessibleName(tr("Finding details"));
+    auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("findingBody"));
+    m_title = new WrappingLabel(body, QStringLiteral("findingTitle"), FontRole::Title);
+    m_glyph = makeLineGlyph(body);
+    m_state = makeParagraph(body, QStringLiteral("findingState"), FontRole::Body, "secondary");
+    QLayout* state =
+        makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_state, 1}}, {.spacing = 6});
+    QLayout* buttons = makeButtons(body);
+    QWidget* choice = makeFindingChoice(body);
+    m_advice = new ListSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
+    m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, {});
+    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
+        const Acknowledgment current =
+            m_row >= 0 ? m_model.acknowledgmentAt(m_row) : Acknowledgment();
+        if (current.findingId) {
+            Q_EMIT acknowledgeRequested(*current.findingId, !current.isSet);
+        }
+    });
+    QLabel* timesTitle =
+        makeLabel(body, QStringLiteral("findingTimesTitle"), FontRole::SmallStrong, "secondary");
+    timesTitle->setText(tr("Time"));
+    m_times = new PropertyGrid(body, QStringLiteral("findingTimes"),
+                               {QStringLiteral("findingBegan"), QStringLiteral("findingDetected"),
+                                QStringLiteral("findingEnded"), QStringLiteral("findingDuration")});
+    m_start = makeButton(body, QStringLiteral("findingStart"), "link");
+    m_start->setAccessibleName(tr("Show the cluster at the time of detection"));
+    connect(m_start, &QPushButton::clicked, this, [this] {
+        if (m_row >= 0) {
+            // The incident can have another lead at that time.
+            m_selectedId = currentSpan().finding.id;
+            Q_EMIT startRequested(TextFormat::escapeName(m_selectedId));
+        }
+    });
+    m_candidates =
+        new ListSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
+    m_evidence = new ListSection(body, QStringLiteral("findingEvidence"), tr("Evidence"));
+    m_id = makeParagraph(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
+    m_id->setToolTip(tr("Alerts have the ID of the incident, which is that of its first finding"));
+    m_id->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    makeColumnLayout(body,
+                     {m_title,
+                      state,
+                      buttons,
+                      choice,
+                      m_advice,
+                      Spacing{2},
+                      {m_acknowledge, 0, Qt::AlignLeft},
+                      m_candidates,
+                      Spacing{12},
+                      timesTitle,
+                      m_times,
+                      {m_start, 0, Qt::AlignLeft},
+                      m_evidence,
+                      Spacing{12},
+                      m_id,
+                      Stretch{}},
+                     {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
+    m_scroll = makeScrollArea(this, QStringLiteral("findingScroll"), body);
+    m_scroll->setAccessibleName(accessibleName());
+    enableKeyboardScrolling(*m_scroll);
+    forwardFocusTo(*m_scroll);
+    makeColumnLayout(this, {m_scroll});
 }
 
-QWidget* FindingCard::makeHeader() {
-    auto* header = makePanel(this, QStringLiteral("incidentBar"), "bar");
-    m_count = makeLabel(header, QStringLiteral("incidentCount"));
-    m_findings = makeWidget<QComboBox>(header, QStringLiteral("incidentFindings"));
+QLayout* FindingCard::makeButtons(QWidget* body) {
+    m_show = makeButton(body, QStringLiteral("findingShow"));
+    m_show->setText(tr("Show node"));
+    connect(m_show, &QPushButton::clicked, this, [this] {
+        if (m_row >= 0) {
+            Q_EMIT nodesRequested(toNodeNames(m_model.incidentAt(m_row).nodes));
+        }
+    });
+    QPushButton* more = makeButton(body, QStringLiteral("findingMore"));
+    more->setText(QStringLiteral("···"));
+    more->setAccessibleName(tr("More actions"));
+    more->setToolTip(more->accessibleName());
+    auto* menu = makeWidget<QMenu>(more, QStringLiteral("findingMenu"));
+    menu->setAccessibleName(more->accessibleName());
+    menu->setToolTipsVisible(true);
+    m_recheck = menu->addAction(tr("Check again"), this, &FindingCard::recheck);
+    m_recheck->setObjectName(QStringLiteral("findingCheck"));
+    menu->addAction(tr("Copy report"), this, [this] {
+        if (m_row >= 0) {
+            QGuiApplication::clipboard()->setText(m_model.toPlainText(m_row));
+        }
+    });
+    connect(more, &QPushButton::clicked, menu,
+            [more, menu] { menu->popup(more->mapToGlobal(QPoint(0, more->height()))); });
+    return makeRowLayout(nullptr, {m_show, more, Stretch{}},
+                         {.margins = {0, 6, 0, 0}, .spacing = 6});
+}
+
+QWidget* FindingCard::makeFindingChoice(QWidget* body) {
+    auto* section = new QWidget(body);
+    m_count =
+        makeLabel(section, QStringLiteral("incidentCount"), FontRole::SmallStrong, "secondary");
+    m_findings = makeWidget<QComboBox>(section, QStringLiteral("incidentFindings"));
     m_findings->setAccessibleName(tr("Findings of this incident"));
     m_findings->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     // The findings of an incident often differ only in the middle, at the end of a node name.
     m_findings->view()->setTextElideMode(Qt::ElideRight);
-    connect(m_findings, &QComboBox::activated, this, [this] {
-        m_selectedId = findingId().toStdString();
-        Q_EMIT displayChanged();
-    });
-    makeRowLayout(header, {m_count, {m_findings, 1}}, {.margins = {20, 6, 20, 6}, .spacing = 10});
-    return header;
+    connect(m_findings, &QComboBox::activated, this,
+            [this] { selectFinding(m_findings->currentData().toString()); });
+    makeColumnLayout(section, {m_count, m_findings}, {.margins = {0, 12, 0, 0}, .spacing = 6});
+    return section;
 }
 
-QWidget* FindingCard::makeBody() {
-    auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("findingBody"));
-    m_glyph = new GlyphLabel(Glyph::Info, 20, body);
-    m_title = makeParagraph(body, QStringLiteral("findingTitle"), FontRole::Page);
-    m_since = makeParagraph(body, QStringLiteral("findingSince"), FontRole::Small, "secondary");
-    m_id = makeParagraph(body, QStringLiteral("findingId"), FontRole::Small, "secondary");
-    m_id->setToolTip(tr("Alerts have the ID of the incident, which is that of its first finding"));
-    m_advice = makeCardSection(body, QStringLiteral("findingAdvice"), tr("Recommended action"));
-    m_evidence = makeCardSection(body, QStringLiteral("findingEvidence"), tr("Evidence"));
-    m_candidates =
-        makeCardSection(body, QStringLiteral("findingCandidates"), tr("Possible causes"));
-    m_acknowledge = makeButton(body, QStringLiteral("findingAcknowledge"));
-    connect(m_acknowledge, &QPushButton::clicked, this, [this] {
-        if (m_acknowledgment.findingId) {
-            Q_EMIT acknowledgeRequested(std::string(*m_acknowledgment.findingId),
-                                        !m_acknowledgment.isSet);
-        }
-    });
-    for (QLabel* label : {m_title, m_id, m_evidence, m_candidates, m_advice}) {
-        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+void FindingCard::showIncident(int row) {
+    const int previous = std::exchange(m_row, row);
+    refresh();
+    if (previous >= 0 && row < 0) {
+        Q_EMIT itemCleared();
     }
-    QPushButton* start = makeButton(body, QStringLiteral("findingStart"), "link");
-    start->setText(tr("Show the cluster at that time"));
-    connect(start, &QPushButton::clicked, this, &FindingCard::startRequested);
-    m_moreEvidence = makeButton(body, QStringLiteral("findingMoreEvidence"), "link");
-    m_moreEvidence->setText(tr("Show all evidence"));
-    connect(m_moreEvidence, &QPushButton::clicked, this, [this] {
-        m_expandedId = findingId();
-        Q_EMIT displayChanged();
-    });
-    auto* header =
-        makeRowLayout(nullptr, {{m_glyph, 0, Qt::AlignTop}, {m_title, 1}}, {.spacing = 10});
-    makeColumnLayout(body,
-                     {header,
-                      m_since,
-                      m_id,
-                      {start, 0, Qt::AlignLeft},
-                      m_advice->parentWidget(),
-                      {m_acknowledge, 0, Qt::AlignLeft},
-                      m_evidence->parentWidget(),
-                      {m_moreEvidence, 0, Qt::AlignLeft},
-                      m_candidates->parentWidget(),
-                      Stretch{}},
-                     {.margins = {20, 16, 20, 16}, .spacing = 6});
-    return body;
 }
 
-QWidget* FindingCard::makeFooter() {
-    auto* footer = makePanel(this, QStringLiteral("findingFooter"), "foot");
-    m_show = makeButton(footer, QStringLiteral("findingShow"), "primary");
-    m_show->setText(tr("Show node"));
-    m_show->setAccessibleName(tr("Select the affected nodes on the Cluster page"));
-    m_recheckButton = makeButton(footer, QStringLiteral("findingCheck"));
-    m_recheckButton->setText(tr("Check again"));
-    QPushButton* copy = makeButton(footer, QStringLiteral("findingCopy"));
-    copy->setText(tr("Copy report"));
-    copy->setAccessibleName(tr("Copy the incident as text"));
-    makeRowLayout(footer, {m_show, m_recheckButton, copy, Stretch{}},
-                  {.margins = {20, 10, 20, 10}, .spacing = 8});
-    connect(m_show, &QPushButton::clicked, this, [this] {
-        if (!m_nodes.isEmpty()) {
-            // Pass a copy to the signal, because a connected slot may replace m_nodes and
-            // invalidate a reference.
-            Q_EMIT nodesRequested(NodeNames(m_nodes));
-        }
-    });
-    connect(m_recheckButton, &QPushButton::clicked, this,
-            [this] { m_isLinkFinding ? Q_EMIT measureRequested() : Q_EMIT pollRequested(); });
-    connect(copy, &QPushButton::clicked, this, &FindingCard::copyRequested);
-    return footer;
+void FindingCard::selectFinding(const QString& id) {
+    m_selectedId = id.toStdString();
+    m_scroll->verticalScrollBar()->setValue(0);
+    refresh();
 }
 
-QString FindingCard::findingId() const {
-    return m_findings->currentData().toString();
+const recording::FindingSpan& FindingCard::currentSpan() const {
+    const recording::RecordedIncident& incident = m_model.incidentAt(m_row);
+    const recording::FindingSpan* selected = incident.findSpan(m_selectedId);
+    return selected != nullptr ? *selected : *incident.lead;
 }
 
-void FindingCard::showIncident(const recording::RecordedIncident& incident,
-                               const Acknowledgment& acknowledgment, base::WallTime now) {
-    const recording::FindingSpan* span = incident.findSpan(m_selectedId);
-    if (span == nullptr) {
-        m_selectedId.clear();
-        span = incident.lead;
+void FindingCard::refresh() {
+    if (m_row < 0) {
+        return;
     }
-    listFindings(incident, *span);
-    showFinding(*span, now);
-    const QString id = TextFormat::escapeName(span->finding.id);
-    m_id->setText(incident.spans.size() == 1
+    const recording::RecordedIncident& incident = m_model.incidentAt(m_row);
+    const recording::FindingSpan& span = currentSpan();
+    const diagnosis::Finding& finding = span.finding;
+    m_title->setText(translateCapitalized(finding.text));
+    m_glyph->setGlyph(severityGlyph(finding.severity));
+    m_state->setText(QStringLiteral("%1 · %2").arg(FindingsModel::severityLabel(finding.severity),
+                                                   m_model.formatState(m_row, span)));
+    m_show->setVisible(!incident.nodes.empty());
+    m_show->setText(incident.nodes.size() > 1 ? tr("Show nodes") : tr("Show node"));
+    const Acknowledgment acknowledgment =
+        span.isResolved ? Acknowledgment() : m_model.acknowledgmentAt(m_row);
+    RowMenu::updateAcknowledgeButton(*m_acknowledge, acknowledgment);
+    listFindings(incident, span);
+    m_advice->setLines({span.isResolved ? QString() : translatePhrase(finding.advice)});
+    m_candidates->setLines(translatePhrase(diagnosis::formatCandidates(finding.candidates)));
+    showTimes(span);
+    m_evidence->setHeading(span.isResolved ? tr("Evidence at the time") : tr("Evidence"));
+    m_evidence->setLines(translatePhrase(finding.evidence));
+    const QString id = TextFormat::escapeName(finding.id);
+    m_id->setText(incident.id == finding.id
                       ? tr("ID %1").arg(id)
                       : tr("ID %1 · Incident %2").arg(id, TextFormat::escapeName(incident.id)));
-    m_nodes = toNodeNames(incident.nodes);
-    // Some findings do not refer to a specific node.
-    m_show->setVisible(!m_nodes.isEmpty());
-    m_show->setText(m_nodes.size() > 1 ? tr("Show nodes") : tr("Show node"));
-    m_acknowledgment = span->isResolved ? Acknowledgment() : acknowledgment;
-    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
 }
 
 void FindingCard::listFindings(const recording::RecordedIncident& incident,
@@ -183,9 +196,9 @@ void FindingCard::listFindings(const recording::RecordedIncident& incident,
             m_findings->addItem(QString());
         }
         m_findings->setItemText(
-            row, tr("%1 · Began %2")
-                     .arg(formatFindingTitle(*span),
-                          TextFormat::findingStart(span->time.from, span->finding.startMargin)));
+            row, QStringLiteral("%1  %2").arg(
+                     TextFormat::startTime(span->time.from, !span->finding.isStartObserved()),
+                     translateCapitalized(span->finding.text)));
         m_findings->setItemData(row, TextFormat::escapeName(span->finding.id));
         ++row;
     }
@@ -195,54 +208,39 @@ void FindingCard::listFindings(const recording::RecordedIncident& incident,
     m_findings->parentWidget()->setVisible(count > 1);
 }
 
-void FindingCard::showFinding(const recording::FindingSpan& span, base::WallTime now) {
+void FindingCard::showTimes(const recording::FindingSpan& span) {
     const diagnosis::Finding& finding = span.finding;
-    m_glyph->setGlyph(findingGlyph(finding.severity, span.isResolved));
-    m_title->setText(formatFindingTitle(span));
-    const QString length =
-        TextFormat::age(timeBetween(span.time.from, span.isResolved ? span.time.until : now),
-                        !finding.isStartObserved() || !finding.isEndObserved());
-    m_since->setText(
-        tr("%1 (%2)", "period and duration").arg(FindingsModel::summarize(span), length));
-    setSectionText(*m_advice, span.isResolved ? QString() : translatePhrase(finding.advice));
-    showEvidence(span);
-    setSectionText(
-        *m_candidates,
-        formatBulletList(translatePhrase(diagnosis::formatCandidates(finding.candidates))));
-    m_isLinkFinding =
-        diagnosis::pageForCause(finding.cause) == diagnosis::Headline::Page::Connectivity;
-    updateRecheckAccessibleName();
+    const std::optional<base::WallTime> detected = m_history.findDetectionTime(finding.id);
+    m_times->setRow(0, tr("Began"), TextFormat::findingStart(span.time.from, finding.startMargin));
+    m_times->setRow(1, tr("Detected"),
+                    detected ? TextFormat::findingStart(*detected, {}) : QString());
+    const bool hasEnded = span.isResolved && !finding.isNoLongerChecked();
+    m_times->setRow(
+        2, tr("Ended"),
+        hasEnded ? TextFormat::findingEnd(span.time.until, finding.endMargin) : QString());
+    m_times->setRow(3, tr("Duration"), m_model.formatDuration(m_row, span));
+    m_start->setText(
+        tr("Show the cluster at %1").arg(TextFormat::timeOfDay(detected.value_or(span.time.from))));
+    m_start->setVisible(detected.has_value());
 }
 
-void FindingCard::showEvidence(const recording::FindingSpan& span) {
-    QStringList lines = translatePhrase(span.finding.evidence);
-    const bool isCollapsed = span.finding.evidence.size() > recording::kVisibleEvidenceLines &&
-                             m_expandedId != findingId();
-    if (isCollapsed) {
-        lines.resize(recording::kVisibleEvidenceLines);
+void FindingCard::recheck() {
+    if (m_row >= 0 && diagnosis::pageForCause(currentSpan().finding.cause) ==
+                          diagnosis::Headline::Page::Connectivity) {
+        Q_EMIT measureRequested();
+    } else {
+        Q_EMIT pollRequested();
     }
-    findChild<QLabel*>(QStringLiteral("findingEvidenceTitle"))
-        ->setText(span.isResolved ? tr("Evidence at the time") : tr("Evidence"));
-    setSectionText(*m_evidence, formatBulletList(lines));
-    m_moreEvidence->setVisible(isCollapsed);
 }
 
 void FindingCard::setPollEnabled(bool enabled) {
-    m_recheckButton->setEnabled(enabled);
-    m_recheckButton->setToolTip(
-        enabled ? QString()
-                : tr("Cannot check again because Swimscope is not polling the cluster"));
+    setDisabledReason(
+        *m_recheck,
+        reasonIf(!enabled, tr("Cannot check again because Swimscope is not polling the cluster")));
 }
 
 void FindingCard::setAcknowledgeDisabledReason(const QString& reason) {
     setDisabledReason(*m_acknowledge, reason);
-    RowMenu::updateAcknowledgeButton(*m_acknowledge, m_acknowledgment);
-}
-
-void FindingCard::updateRecheckAccessibleName() {
-    m_recheckButton->setAccessibleName(m_isLinkFinding
-                                           ? tr("Measure connectivity between all nodes again")
-                                           : tr("Poll all nodes again"));
 }
 
 }  // namespace swimscope::gui

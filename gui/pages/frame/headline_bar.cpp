@@ -6,7 +6,6 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/row_menu.h"
-#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
@@ -16,16 +15,15 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kHeadlineMarkLeft = 20;
+constexpr int kHeadlineMarkLeft = 12;
 constexpr int kHeadlineMark = 16;
-constexpr int kHeadlineTextLeft = 46;
+constexpr int kHeadlineTextLeft = 38;
 constexpr int kHeadlineRight = 12;
 constexpr int kHeadlineGap = 16;
-/// In a narrower bar, the button would displace the summary. The Findings page also has the button.
+/// In a narrower bar, the button would displace the summary. The inspector also has the button.
 constexpr int kMinWidthForAcknowledge = 420;
 
 using diagnosis::Health;
-using Target = diagnosis::Headline::Page;
 
 struct HeadlineColors {
     QColor background;
@@ -36,6 +34,9 @@ struct HeadlineColors {
 /// Returns the colors for a status. Only the critical status has a saturated background.
 HeadlineColors headlineColors(const ClusterHeadline& headline) {
     const Theme& t = theme();
+    if (headline.health() == Health::Healthy && !headline.isProblem() && !headline.hasEnded()) {
+        return {t.okTint, t.text, t.text2};
+    }
     if (headline.isAcknowledged() || !headline.isProblem()) {
         return {t.window, t.text, t.text2};
     }
@@ -50,30 +51,12 @@ HeadlineColors headlineColors(const ClusterHeadline& headline) {
 }
 
 QFont headlineFont(const ClusterHeadline& headline) {
-    if (headline.health() == Health::Critical) {
-        return fontForRole(FontRole::Heading);
-    }
-    return fontForRole(headline.isProblem() ? FontRole::BodyStrong : FontRole::Body);
+    return fontForRole(headline.isProblem() ? FontRole::Heading : FontRole::Body);
 }
 
 Glyph headlineGlyph(const ClusterHeadline& headline) {
     const bool isInDoubt = headline.isProblem() || headline.hasEnded();
     return isInDoubt && !headline.isAlarm() ? Glyph::Notice : severityGlyph(headline.health());
-}
-
-QString targetIconName(Target target) {
-    switch (target) {
-        case Target::MemberViews:
-            return QStringLiteral("member-views");
-        case Target::Connectivity:
-            return QStringLiteral("connectivity");
-        case Target::Findings:
-        case Target::Checks:
-            return QStringLiteral("findings");
-        case Target::Nodes:
-            break;
-    }
-    return QStringLiteral("nodes");
 }
 
 }  // namespace
@@ -82,7 +65,6 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     : QAbstractButton(parent), m_model(model) {
     setObjectName(QStringLiteral("headlineBar"));
     setFocusPolicy(Qt::TabFocus);
-    setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
     m_acknowledge = makeButton(this, QStringLiteral("headlineAcknowledge"), "link");
     m_acknowledge->hide();
@@ -97,22 +79,6 @@ HeadlineBar::HeadlineBar(const FindingsModel& model, QWidget* parent)
     refresh();
 }
 
-QString HeadlineBar::targetPageName() const {
-    switch (m_model.headline().targetPage()) {
-        case Target::MemberViews:
-            return tr("Member views");
-        case Target::Connectivity:
-            return tr("Connectivity");
-        case Target::Findings:
-            return tr("Findings");
-        case Target::Checks:
-            return tr("Checks");
-        case Target::Nodes:
-            break;
-    }
-    return tr("Nodes");
-}
-
 void HeadlineBar::refresh() {
     const ClusterHeadline& headline = m_model.headline();
     const QString fullText =
@@ -123,7 +89,7 @@ void HeadlineBar::refresh() {
             ? fullText.trimmed()
             : tr("%1: %2", "severity, headline").arg(headline.healthLabel(), fullText.trimmed());
     setAccessibleName(headline.isAvailable() ? labeled : tr("No cluster data yet"));
-    setAccessibleDescription(tr("Open the %1 page").arg(targetPageName()));
+    setAccessibleDescription(tr("Show the details in the inspector"));
     setToolTip(
         TextFormat::toolTip(fullText.trimmed() + QLatin1Char('\n') + accessibleDescription()));
     setStyleProperty(*m_acknowledge, "onDanger",
@@ -143,7 +109,7 @@ void HeadlineBar::placeAcknowledgeButton() {
         m_acknowledge->hide();
     }
     const QSize size = m_acknowledge->sizeHint();
-    m_acknowledge->setGeometry(width() - kHeadlineRight - pageLinkWidth() - size.width(),
+    m_acknowledge->setGeometry(width() - kHeadlineRight - linkWidth() - size.width(),
                                (height() - size.height()) / 2, size.width(), size.height());
 }
 
@@ -157,25 +123,16 @@ int HeadlineBar::textWidth() const {
            QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(headline.timeText());
 }
 
-int HeadlineBar::pageLinkWidth() const {
-    const int link = QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(targetPageName()) +
-                     6 + kHeadlineMark + kHeadlineGap;
+int HeadlineBar::linkWidth() const {
+    const int link =
+        QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(tr("Show")) + kHeadlineGap;
     const int rest = kHeadlineTextLeft + textWidth() + acknowledgeWidth() + kHeadlineRight;
-    return rest + link <= width() ? link : 0;
+    return m_model.headline().isProblem() && rest + link <= width() ? link : 0;
 }
 
 QRect HeadlineBar::textRect() const {
     return rect().adjusted(kHeadlineTextLeft, 0,
-                           -(acknowledgeWidth() + pageLinkWidth() + kHeadlineRight), 0);
-}
-
-void HeadlineBar::paintPageLink(QPainter& painter, const QColor& color) const {
-    const QRect area(width() - kHeadlineRight - pageLinkWidth(), 0, pageLinkWidth(), height());
-    painter.setPen(color);
-    painter.drawText(area, Qt::AlignVCenter | Qt::AlignRight, targetPageName());
-    painter.drawPixmap(area.left() + kHeadlineGap, (height() - kHeadlineMark) / 2,
-                       iconPixmap(targetIconName(m_model.headline().targetPage()), color,
-                                  kHeadlineMark, devicePixelRatioF()));
+                           -(acknowledgeWidth() + linkWidth() + kHeadlineRight), 0);
 }
 
 void HeadlineBar::paintEvent(QPaintEvent*) {
@@ -209,9 +166,10 @@ void HeadlineBar::paintEvent(QPaintEvent*) {
         painter.setPen(colors.secondaryText);
         painter.drawText(area, Qt::AlignVCenter | Qt::AlignRight, headline.timeText());
     }
-    if (pageLinkWidth() > 0) {
-        const bool isActive = !isCritical && (underMouse() || hasFocus());
-        paintPageLink(painter, isActive ? theme().link : colors.secondaryText);
+    if (linkWidth() > 0) {
+        painter.setPen(isCritical ? colors.text : theme().link);
+        painter.drawText(rect().adjusted(0, 0, -kHeadlineRight, 0),
+                         Qt::AlignVCenter | Qt::AlignRight, tr("Show"));
     }
     if (hasFocus()) {
         painter.setPen(QPen(isCritical ? colors.text : theme().focus, 2));

@@ -10,10 +10,9 @@ namespace swimscope::gui {
 
 class FindingsModel;
 
-/// One-sentence cluster summary, shown on every page below the tool bar. The glyph and
-/// background show the severity, and the text is followed by the start time and a link to the most
-/// relevant page. Clicking the bar requests that page. A button acknowledges the incident that
-/// the summary names. A narrow bar omits the link, then the time, and then elides the summary.
+/// One-sentence cluster summary. The glyph and the background show the severity. A click on the bar
+/// requests the details, and a button acknowledges the incident that the summary names. A narrow
+/// bar omits the link, then the time, and then elides the summary.
 class HeadlineBar final : public QAbstractButton {
     Q_OBJECT
 
@@ -37,10 +36,8 @@ private:
     /// Returns the width that the summary and the time need.
     int textWidth() const;
     int acknowledgeWidth() const;
-    void paintPageLink(QPainter& painter, const QColor& color) const;
-    QString targetPageName() const;
-    /// Returns the width of the page link at the right edge, or 0 if it does not fit.
-    int pageLinkWidth() const;
+    /// Returns the width of the Show link at the right edge, or 0 if it does not fit.
+    int linkWidth() const;
 
     const FindingsModel& m_model;
     QPushButton* m_acknowledge;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/models/status/findings_model.h"
 #include "gui/widgets/banner.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -14,27 +15,53 @@ namespace {
 // Sizes in pixels at normal zoom.
 constexpr int kNoticeBarHeight = 32;
 constexpr int kMinNoticeTextWidth = 160;
+constexpr int kNoticeToggleMargin = 12;
+
+/// A dismissible notice reports an event once, so a lasting condition must not hide it.
+enum class NoticeUrgency { Info, Warning, DismissibleWarning, Error, DismissibleError, Replay };
+
+NoticeUrgency rateUrgency(const QWidget* item) {
+    using enum NoticeUrgency;
+    const auto* banner = qobject_cast<const Banner*>(item);
+    if (banner == nullptr) {
+        return Warning;
+    }
+    const Banner::Message& message = banner->message();
+    switch (message.severity) {
+        case Banner::Severity::Replay:
+            return Replay;
+        case Banner::Severity::Error:
+            return message.isDismissible ? DismissibleError : Error;
+        case Banner::Severity::Warning:
+            return message.isDismissible ? DismissibleWarning : Warning;
+        default:
+            return Info;
+    }
+}
 
 }  // namespace
 
-NoticeBar::NoticeBar(QWidget* headline, QWidget& page)
-    : QFrame(page.window()),
+NoticeBar::NoticeBar(QWidget* headline, const FindingsModel& findings, QWidget& host)
+    : QFrame(&host),
       m_headline(headline),
-      m_page(page),
-      m_panel(makeWidget<QWidget>(page.window(), QStringLiteral("noticePanel"))),
+      m_headlineArea(new QWidget(this)),
+      m_panel(makeWidget<QWidget>(&host, QStringLiteral("noticePanel"))),
       m_toggle(makeToolButton(m_panel, QStringLiteral("noticeToggle"), Qt::ToolButtonTextOnly)) {
     setObjectName(QStringLiteral("noticeBar"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setScaledHeight(*this, kNoticeBarHeight);
-    headline->setParent(this);
+    headline->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    makeRowLayout(m_headlineArea, {headline});
     makeColumnLayout(m_panel);
     m_panel->hide();
     m_toggle->setAccessibleName(tr("More"));
     connect(m_toggle, &QToolButton::clicked, this, [this] {
-        m_wantsExpansion = !m_active.isEmpty() && m_active.first()->isSingleLine();
+        m_wantsExpansion = !m_wantsExpansion.value_or(m_headline->isHidden());
         arrange();
     });
-    for (QWidget* watched : std::initializer_list<QWidget*>{this, headline, &page, m_panel}) {
+    connect(&findings, &FindingsModel::statusUpdated, this,
+            [this, &findings] { followAlarm(findings); });
+    for (QWidget* watched : std::initializer_list<QWidget*>{this, headline, m_panel}) {
         watched->installEventFilter(this);
     }
 }
@@ -51,6 +78,7 @@ Banner* NoticeBar::addBanner(const QString& objectName) {
         container->hide();
         arrange();
     });
+    connect(banner, &Banner::messageChanged, this, &NoticeBar::arrange);
     return banner;
 }
 
@@ -72,65 +100,117 @@ bool NoticeBar::eventFilter(QObject* watched, QEvent* event) {
     return false;
 }
 
-void NoticeBar::moveToFront(Banner* banner) {
-    m_active.removeOne(banner);
-    m_active.prepend(banner);
-    auto* column = static_cast<QBoxLayout*>(m_panel->layout());
-    column->removeWidget(banner->parentWidget());
-    column->insertWidget(0, banner->parentWidget());
+void NoticeBar::moveToFront(QWidget* item) {
+    m_active.removeOne(item);
+    m_active.prepend(item);
     arrange();
 }
 
+void NoticeBar::followAlarm(const FindingsModel& findings) {
+    const Acknowledgment alarm = findings.headline().acknowledgment();
+    const bool isAlarm = findings.headline().isAlarm() && !alarm.isSet;
+    const std::optional<std::string> id = isAlarm ? alarm.findingId : std::nullopt;
+    if (id == m_alarmId) {
+        return;
+    }
+    m_alarmId = id;
+    m_active.removeOne(m_headline);
+    if (id) {
+        m_active.prepend(m_headline);
+    }
+    arrange();
+}
+
+QList<QWidget*> NoticeBar::listByUrgency() const {
+    QList<QWidget*> items = m_active;
+    items.removeIf([](const QWidget* item) { return item->isHidden(); });
+    std::ranges::stable_sort(items, std::greater(), rateUrgency);
+    return items;
+}
+
 int NoticeBar::findLineWidth(const Banner& banner) const {
-    if (m_headline->isHidden()) {
+    if (m_headline->isHidden() || rateUrgency(&banner) != NoticeUrgency::Replay) {
         return width();
     }
     return std::clamp(banner.controlsWidth() + scaled(kMinNoticeTextWidth), width() / 2, width());
 }
 
 void NoticeBar::arrange() {
-    if (m_active.isEmpty()) {
+    const QList<QWidget*> items = listByUrgency();
+    QList<QWidget*> banners = items;
+    banners.removeOne(m_headline);
+    if (banners.isEmpty()) {
         m_wantsExpansion.reset();
-        m_headline->setGeometry(rect());
-        m_panel->hide();
-        return;
     }
-    Banner& newest = *m_active.first();
-    const bool hasMore = m_active.size() > 1 || !newest.fitsOnLine(findLineWidth(newest));
+    // The banner in the row, or null if the headline has the row.
+    auto* lead = qobject_cast<Banner*>(items.value(0));
+    const bool isShared = lead != nullptr && findLineWidth(*lead) < width();
+    const qsizetype hiddenCount = (isShared ? banners : items).size() - 1;
+    const bool hasMore =
+        hiddenCount > 0 || (lead != nullptr && !lead->fitsOnLine(findLineWidth(*lead)));
     const bool isExpanded = hasMore && m_wantsExpansion.value_or(m_headline->isHidden());
-    updateToggle(newest, isExpanded);
+    if (isExpanded && !m_headline->isHidden()) {
+        lead = nullptr;
+    }
+    updateToggle(lead, hiddenCount, isExpanded);
     m_toggle->setVisible(hasMore);
-    for (Banner* banner : std::as_const(m_active)) {
-        banner->setSingleLine(!isExpanded);
-        banner->parentWidget()->setVisible(isExpanded || banner == &newest);
+
+    auto& column = *static_cast<QBoxLayout*>(m_panel->layout());
+    for (int i = 0; i < banners.size(); ++i) {
+        static_cast<Banner*>(banners[i])->setSingleLine(!isExpanded);
+        QWidget* container = banners[i]->parentWidget();
+        container->setVisible(isExpanded || banners[i] == lead);
+        if (column.indexOf(container) != i) {
+            column.removeWidget(container);
+            column.insertWidget(i, container);
+        }
     }
+
     QRect area(mapTo(window(), QPoint()), size());
-    if (isExpanded) {
-        // The side bar stays usable.
-        area.setLeft(m_page.mapTo(window(), QPoint()).x());
-        area.setHeight(std::max(height(), m_panel->heightForWidth(area.width())));
-    } else {
-        area.setLeft(area.left() + width() - findLineWidth(newest));
+    int headlineWidth = width();
+    if (lead != nullptr) {
+        headlineWidth -= findLineWidth(*lead);
+        area.adjust(headlineWidth, 0, 0, 0);
+    } else if (hasMore) {
+        headlineWidth = m_toggle->x() - kNoticeToggleMargin;
+        area.translate(0, height());
     }
-    m_headline->setGeometry(0, 0, width() - area.width(), height());
+    if (isExpanded) {
+        area.setHeight(std::max(height(), m_panel->heightForWidth(area.width())));
+    }
+    m_headlineArea->setGeometry(0, 0, headlineWidth, height());
+    m_headlineArea->setVisible(headlineWidth > 0);
     m_panel->setGeometry(area);
-    m_panel->setVisible(isVisible());
+    m_panel->setVisible(isVisible() && (isExpanded || lead != nullptr));
     m_panel->raise();
 }
 
-void NoticeBar::updateToggle(Banner& newest, bool isExpanded) {
-    if (m_toggle->parentWidget() != &newest) {
-        m_toggle->setParent(&newest);
-        newest.addWidget(m_toggle);
-    }
+void NoticeBar::updateToggle(Banner* banner, qsizetype hiddenCount, bool isExpanded) {
     if (isExpanded) {
         m_toggle->setText(tr("Less"));
-    } else if (m_active.size() > 1) {
-        m_toggle->setText(tr("%1 more").arg(m_active.size() - 1));
+    } else if (hiddenCount > 0) {
+        m_toggle->setText(tr("%1 more").arg(hiddenCount));
     } else {
         m_toggle->setText(tr("More"));
     }
     m_toggle->setAccessibleName(m_toggle->text());
+
+    QWidget* host = banner != nullptr ? static_cast<QWidget*>(banner) : this;
+    if (m_toggle->parentWidget() != host) {
+        const bool hadFocus = m_toggle->hasFocus();
+        m_toggle->setParent(host);
+        if (banner != nullptr) {
+            banner->addWidget(m_toggle);
+        }
+        if (hadFocus) {
+            m_toggle->setFocus();
+        }
+    }
+    if (banner == nullptr) {
+        m_toggle->adjustSize();
+        m_toggle->move(width() - m_toggle->width() - kNoticeToggleMargin,
+                       (height() - m_toggle->height()) / 2);
+    }
 }
 
 }  // namespace swimscope::gui

@@ -4,24 +4,29 @@
 #include <QFrame>
 #include <QList>
 #include <optional>
+#include <string>
 
 class QToolButton;
 
 namespace swimscope::gui {
 
 class Banner;
+class FindingsModel;
 
-/// A row of constant height for the headline and the banners, so that neither moves the page.
+/// A row of constant height that shows the headline or the most urgent banner, whichever is more
+/// urgent or, if both are equally urgent, newer. Only the replay marker shares the row with the
+/// headline.
 ///
-/// The newest banner shares the row with the headline, as one line with its buttons. If that line
-/// omits anything, a button expands all banners on top of the page. They start expanded while the
-/// headline is hidden, because they then explain why the page has no current data.
+/// If the row omits anything, a button expands all banners on top of the page. They start expanded
+/// while the headline is hidden, because they then explain why the page has no current data.
 class NoticeBar final : public QFrame {
     Q_DECLARE_TR_FUNCTIONS(NoticeBar)
 
 public:
-    /// Takes ownership of `headline`. The caller places the bar above `page`, in the same window.
-    NoticeBar(QWidget* headline, QWidget& page);
+    /// Takes ownership of `headline`, which displays `findings`. The caller places the bar in
+    /// `host`.
+    NoticeBar(QWidget* headline, const FindingsModel& findings, QWidget& host);
+
     /// Creates a banner, which the window owns.
     Banner* addBanner(const QString& objectName);
 
@@ -29,19 +34,26 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void moveToFront(Banner* banner);
+    void moveToFront(QWidget* item);
+    void followAlarm(const FindingsModel& findings);
+    /// Returns the items of m_active that are not hidden, the most urgent first.
+    QList<QWidget*> listByUrgency() const;
     void arrange();
     /// Returns the width of the collapsed `banner` in pixels.
     int findLineWidth(const Banner& banner) const;
-    void updateToggle(Banner& newest, bool isExpanded);
+    /// Moves the toggle into `banner`, or to the end of the row for null.
+    void updateToggle(Banner* banner, qsizetype hiddenCount, bool isExpanded);
 
     QWidget* m_headline;
-    const QWidget& m_page;
+    /// Contains the headline, which controls its own visibility.
+    QWidget* m_headlineArea;
     /// Contains the banners. It is a child of the window, so that it can extend beyond the row.
     QWidget* m_panel;
     QToolButton* m_toggle;
-    /// The banners that have a message and are not dismissed, newest first.
-    QList<Banner*> m_active;
+    /// The banners that have a message, and the headline during an alarm, newest first.
+    QList<QWidget*> m_active;
+    /// The finding of the headline's alarm, unless the alarm is acknowledged.
+    std::optional<std::string> m_alarmId;
     /// The user's choice, which lasts until no banner is active.
     std::optional<bool> m_wantsExpansion;
 };

@@ -1,6 +1,7 @@
 #include "gui/pages/frame/session_pages.h"
 
 #include <QListView>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QTableView>
 
@@ -8,65 +9,65 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/cluster_page.h"
-#include "gui/pages/cluster/cluster_summary_line.h"
-#include "gui/pages/connectivity/connectivity_matrix.h"
-#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/compare/compare_page.h"
+#include "gui/pages/compare/state_page.h"
 #include "gui/pages/console/console_pane.h"
-#include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/console/message_inspector.h"
+#include "gui/pages/findings/finding_card.h"
+#include "gui/pages/findings/overview_view.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/map/cluster_map.h"
-#include "gui/pages/member_views/member_views_matrix.h"
-#include "gui/pages/member_views/member_views_page.h"
+#include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
-#include "gui/pages/nodes/selection_summary.h"
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/row_menu.h"
-#include "gui/pages/state/state_page.h"
 #include "gui/pages/timeline/timeline_page.h"
+#include "gui/widgets/tables/matrix_view.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {
 
-constexpr int kMinPageHeight = 250;
+constexpr QSize kMinPageSize(720, 300);
 
 }  // namespace
 
 SessionPages::SessionPages(const PageModels& models, QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("sessionPages"));
-    m_stack = makeWidget<QStackedWidget>(this, QStringLiteral("viewStack"));
+    QSplitter* splitter = makeSplitter(this, QStringLiteral("inspectorSplitter"), Qt::Horizontal);
+    splitter->setMinimumSize(kMinPageSize);
+    makeColumnLayout(this, {{splitter, 1}});
+    m_stack = makeWidget<QStackedWidget>(splitter, QStringLiteral("viewStack"));
     m_stack->setAccessibleName(tr("Pages"));
-    m_stack->setMinimumHeight(kMinPageHeight);
-    m_cluster = new ClusterPage(models.nodes, models.console, m_stack);
-    m_memberViews = new MemberViewsPage(models.memberViews, m_stack);
-    m_connectivity = new ConnectivityPage(models.connectivity, m_stack);
-    m_state = new StatePage(models.findings, models.status.clock(), m_stack);
-    m_findings = new FindingsPage(models.findings, m_stack);
+    m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+
+    m_cluster = new ClusterPage(models, m_stack);
+    m_timeline = new TimelinePage(models.history, models.findings, m_stack);
+    m_compare = new ComparePage(models.memberViews, models.connectivity, models.findings,
+                                models.status.clock(), m_stack);
     m_packets = new PacketsPage(models.packets, m_stack);
-    auto* map = new ClusterMap(models, nodes(), m_cluster);
-    m_cluster->setMap(map, map->controls());
-    connect(&messages(), &ConsolePane::messageSelected, map, &ClusterMap::markRecipients);
-    m_rowMenu = new RowMenu(this);
-    m_rowMenu->attach(*map, nodes());
-    m_rowMenu->attach(nodes().table(), nodes());
-    m_rowMenu->attach(m_memberViews->matrix(), *m_memberViews);
-    m_rowMenu->attach(m_connectivity->matrix(), *m_connectivity);
-    m_rowMenu->attach(m_state->table(), *m_state);
-    m_rowMenu->attach(m_findings->list(), *m_findings);
-    m_rowMenu->attach(messages().table(), messages());
-    m_rowMenu->attach(m_packets->table(), *m_packets);
-    m_selectionSummary = new SelectionSummary(models.nodes, this);
-    m_cluster->setStatistics(new ClusterSummaryLine(models.nodes, models.findings, m_cluster));
     m_stack->addWidget(m_cluster);
-    m_stack->addWidget(new TimelinePage(models.history, m_stack));
-    m_stack->addWidget(m_findings);
-    m_stack->addWidget(m_memberViews);
-    m_stack->addWidget(m_connectivity);
-    m_stack->addWidget(m_state);
+    m_stack->addWidget(m_timeline);
+    m_stack->addWidget(m_compare);
     m_stack->addWidget(m_packets);
-    makeColumnLayout(this, {{m_stack, 1}});
-    m_cluster->setSelectionSummary(m_selectionSummary);
+
+    m_overview = new OverviewView(models.findings, models.status, this);
+    m_inspector = new Inspector(*m_overview, *splitter);
+    m_inspector->addView(nodes().details());
+    m_inspector->addView(messages().inspector());
+    m_inspector->addView(m_timeline->details());
+    m_inspector->addView(m_compare->details());
+    connect(m_compare, &ComparePage::viewChanged, this, &SessionPages::updateInspector);
+
+    m_rowMenu = new RowMenu(this);
+    m_rowMenu->attach(m_cluster->map(), nodes());
+    m_rowMenu->attach(nodes().table(), nodes());
+    m_rowMenu->attach(messages().table(), messages());
+    m_rowMenu->attach(m_timeline->list(), *m_timeline);
+    m_rowMenu->attach(m_compare->matrix(), *m_compare);
+    m_rowMenu->attach(m_compare->state().table(), m_compare->state());
+    m_rowMenu->attach(m_packets->table(), *m_packets);
 }
 
 NodesPane& SessionPages::nodes() {
@@ -77,8 +78,10 @@ ConsolePane& SessionPages::messages() {
     return m_cluster->messages();
 }
 
-TimelinePage& SessionPages::timeline() {
-    return *static_cast<TimelinePage*>(m_stack->widget(SideBar::Timeline));
+void SessionPages::updateInspector() {
+    const bool showsState =
+        currentTab() == Tab::Compare && m_compare->view() == ComparePage::View::ApplicationState;
+    m_inspector->setAvailable(!showsState && currentTab() != Tab::Packets);
 }
 
 void SessionPages::addTimeBar(QWidget* bar) {
@@ -86,31 +89,32 @@ void SessionPages::addTimeBar(QWidget* bar) {
     setTabOrderFromLayout(*this);
 }
 
-void SessionPages::setCurrentIndex(int view) {
-    if (view == currentIndex()) {
+void SessionPages::setCurrentTab(Tab tab) {
+    if (tab == currentTab()) {
         return;
     }
     // QStackedWidget would focus the first widget of the page, and thereby change its current pane.
     if (m_stack->isAncestorOf(window()->focusWidget())) {
         setFocus();
     }
-    m_stack->setCurrentIndex(view);
+    m_stack->setCurrentIndex(static_cast<int>(tab));
+    updateInspector();
     setTabOrderFromLayout(*this);
 }
 
-int SessionPages::currentIndex() const {
-    return m_stack->currentIndex();
+Tab SessionPages::currentTab() const {
+    return static_cast<Tab>(m_stack->currentIndex());
 }
 
 Page& SessionPages::currentPage() const {
     return *static_cast<Page*>(m_stack->currentWidget());
 }
 
-TablePage* SessionPages::currentTablePage() const {
-    if (currentIndex() == SideBar::Cluster) {
-        return &m_cluster->currentTable();
+TablePage& SessionPages::currentTablePage() const {
+    if (currentTab() == Tab::Cluster) {
+        return m_cluster->currentTable();
     }
-    return dynamic_cast<TablePage*>(m_stack->currentWidget());
+    return static_cast<TablePage&>(currentPage());
 }
 
 }  // namespace swimscope::gui

@@ -2,18 +2,20 @@
 
 #include <QWidget>
 
+#include "gui/pages/frame/tab.h"
+
 class QStackedWidget;
 
 namespace swimscope::gui {
 
 class ClusterPage;
+class ComparePage;
+class Inspector;
+class OverviewView;
 class MemberViewsModel;
-class MemberViewsPage;
 class FindingsModel;
-class FindingsPage;
 class HistoryModel;
 class ConnectivityModel;
-class ConnectivityPage;
 class ConsoleModel;
 class ConsolePane;
 class NodesPane;
@@ -23,9 +25,7 @@ class PacketLogModel;
 class PacketsPage;
 class Page;
 class RowMenu;
-class SelectionSummary;
 class SessionStatus;
-class StatePage;
 class TablePage;
 
 /// The models that the pages display. All of them must outlive the pages.
@@ -40,44 +40,41 @@ struct PageModels {
     HistoryModel& history;
 };
 
-/// Central area of the window during a session: the current page and the summary of
-/// the selected node.
+/// Central area of the window during a session: the current page and the inspector.
 class SessionPages final : public QWidget {
     Q_OBJECT
 
 public:
     explicit SessionPages(const PageModels& models, QWidget* parent = nullptr);
 
-    TimelinePage& timeline();
+    TimelinePage& timeline() { return *m_timeline; }
     ClusterPage& cluster() { return *m_cluster; }
     NodesPane& nodes();
-    MemberViewsPage& memberViews() { return *m_memberViews; }
-    ConnectivityPage& connectivity() { return *m_connectivity; }
-    StatePage& state() { return *m_state; }
-    FindingsPage& findings() { return *m_findings; }
+    ComparePage& compare() { return *m_compare; }
     ConsolePane& messages();
     PacketsPage& packets() { return *m_packets; }
-    SelectionSummary& selectionSummary() { return *m_selectionSummary; }
+    Inspector& inspector() { return *m_inspector; }
+    OverviewView& overview() { return *m_overview; }
     RowMenu& rowMenu() { return *m_rowMenu; }
     /// Inserts the time bar below the pages.
     void addTimeBar(QWidget* bar);
-    /// Shows a page. `view` is a value of SideBar::View.
-    void setCurrentIndex(int view);
-    int currentIndex() const;
+    void setCurrentTab(Tab tab);
+    Tab currentTab() const;
     Page& currentPage() const;
-    /// Returns the current page or its focused pane, or null if it is not a TablePage.
-    TablePage* currentTablePage() const;
+    /// Returns the current page or its focused pane.
+    TablePage& currentTablePage() const;
 
 private:
+    void updateInspector();
+
     ClusterPage* m_cluster;
-    MemberViewsPage* m_memberViews;
-    ConnectivityPage* m_connectivity;
-    StatePage* m_state;
-    FindingsPage* m_findings;
+    TimelinePage* m_timeline;
+    ComparePage* m_compare;
     PacketsPage* m_packets;
     RowMenu* m_rowMenu;
     QStackedWidget* m_stack;
-    SelectionSummary* m_selectionSummary;
+    OverviewView* m_overview;
+    Inspector* m_inspector;
 };
 
 }  // namespace swimscope::gui

@@ -162,9 +162,6 @@ QString StatusLine::observeHealthText() const {
 
 QString StatusLine::memberHealthText() const {
     const events::ConnectionState& state = m_status.connectionState();
-    if (state.kind == events::ConnectionState::Kind::Alone) {
-        return tr("No live peers");
-    }
     if (const std::uint32_t score = m_status.metrics().healthScore(); score > 0) {
         return tr("Probes slowed (health score %1)").arg(score);
     }
@@ -172,7 +169,7 @@ QString StatusLine::memberHealthText() const {
         return tr("Listed by %1 of %2 nodes")
             .arg(TextFormat::number(state.listedBy), TextFormat::number(state.observerCount));
     }
-    return tr("Local health OK");
+    return {};
 }
 
 /// Returns the status text for a local node that is running but is not a cluster member.

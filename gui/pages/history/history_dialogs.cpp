@@ -111,7 +111,7 @@ void openTimeRangeDialog(HistoryModel& history, QWidget* parent) {
     QPushButton* reset = makeHistoryButton(*dialog, "rangeReset", TimeRangeText::tr("Reset"));
     const QString note =
         TimeRangeText::tr(
-            "Timeline, Findings and Events show this range. The history covers %1 to %2.")
+            "The Timeline and the Console show this range. The history covers %1 to %2.")
             .arg(TextFormat::dayAndTime(extent.from), TextFormat::dayAndTime(extent.until));
     QPushButton* accept = layOutHistoryDialog(
         *dialog, TimeRangeText::tr("Time range"),

@@ -1,6 +1,5 @@
 #include "gui/pages/map/cluster_map.h"
 
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QSysInfo>
@@ -11,7 +10,6 @@
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/logs/console_row.h"
 #include "gui/models/logs/packet_log_model.h"
-#include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/models/status/findings_model.h"
@@ -28,6 +26,15 @@ namespace {
 
 constexpr std::chrono::milliseconds kMapCountdownInterval{200};
 constexpr std::chrono::milliseconds kMapRefreshDelay{1000};
+
+bool hasGroupTags(const NodeStore& store) {
+    for (int i = 0; i < store.size(); ++i) {
+        if (!store.at(i).isLocal && !store.at(i).tags.empty()) {
+            return true;
+        }
+    }
+    return false;
+}
 
 /// Returns an empty string if the message does not concern the node.
 QString describeReceipt(const events::MessageRecord& message, const NodeName& name) {
@@ -84,18 +91,14 @@ ClusterMap::ClusterMap(const PageModels& models, NodesPane& nodes, QWidget* pare
 
 void ClusterMap::makeControls() {
     m_controls = makeWidget<QWidget>(this, QStringLiteral("mapControls"));
-    m_groupButton = makeButton(m_controls, QStringLiteral("mapGroupButton"));
+    m_groupButton = makeButton(m_controls, QStringLiteral("mapGroupButton"), "menu");
     m_groupButton->setText(tr("No groups"));
     m_groupButton->setToolTip(tr("Group the nodes by a tag"));
     auto* menu = makeWidget<QMenu>(m_groupButton, QStringLiteral("mapGroupMenu"));
     menu->setAccessibleName(m_groupButton->toolTip());
     m_groupButton->setMenu(menu);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillGroupMenu(*menu); });
-    m_packetSource =
-        makeLabel(m_controls, QStringLiteral("mapPacketSource"), FontRole::Small, "secondary");
-    m_packetSource->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_packetSource->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    makeRowLayout(m_controls, {m_groupButton, {m_packetSource, 1}}, {.spacing = 8});
+    makeRowLayout(m_controls, {m_groupButton});
 }
 
 void ClusterMap::fillGroupMenu(QMenu& menu) {
@@ -141,7 +144,7 @@ void ClusterMap::scheduleRefresh(std::chrono::milliseconds delay) {
 }
 
 bool ClusterMap::isLarge() const {
-    return m_models.nodes.totalCount() > kMaxLabeledMapNodes;
+    return scene().map.nodes.size() > kMaxLabeledMapNodes;
 }
 
 /// Labels repeat the table's values, so they must change before the next frame is painted.
@@ -167,7 +170,7 @@ void ClusterMap::followCells(const QModelIndex& first, const QModelIndex& last) 
 
 void ClusterMap::followSession() {
     if (m_isShown) {
-        setSnapshot(scene().map, describeCenter(scene().map));
+        setSnapshot(scene().map, describeHost(scene().map));
         updatePacketSource();
     }
 }
@@ -188,10 +191,10 @@ void ClusterMap::refresh() {
     const QString tagText =
         RowMenu::toItemText(*m_groupButton->menu(), TextFormat::escapeName(tag));
     m_groupButton->setText(tag.empty() ? tr("No groups") : tr("By %1").arg(tagText));
+    m_groupButton->setVisible(!tag.empty() || hasGroupTags(m_models.nodes.store()));
     MapSnapshot map =
         takeMapSnapshot(m_models.nodes, m_models.connectivity, m_models.findings.status(), tag,
                         m_models.status.clock().now(), scene().message);
-    map.hasCenter = !m_models.status.capabilities().hasPeerTraffic;
     const bool hasTimer =
         std::ranges::any_of(map.nodes, [](const MapNode& node) { return node.timer.has_value(); });
     const bool hasChanged = map != scene().map;
@@ -201,7 +204,7 @@ void ClusterMap::refresh() {
         table.viewport()->update(table.columnViewportPosition(NodeTableModel::Rtt), 0,
                                  table.columnWidth(NodeTableModel::Rtt), table.height());
     }
-    setSnapshot(map, describeCenter(map));
+    setSnapshot(map, describeHost(map));
     updateSelection();
     updatePacketSource();
     if (hasTimer && hasChanged && !isMotionReduced()) {
@@ -209,9 +212,11 @@ void ClusterMap::refresh() {
     }
 }
 
-MapCenter ClusterMap::describeCenter(const MapSnapshot& map) const {
-    if (map.localNode) {
-        return {map.nodes[*map.localNode].name.escaped(), tr("local node")};
+MapHost ClusterMap::describeHost(const MapSnapshot& map) const {
+    const bool isCapture =
+        m_models.packets.availability() == PacketLogModel::Availability::Inherent;
+    if (map.localNode || map.nodes.isEmpty() || isCapture) {
+        return {};
     }
     const diagnosis::ClusterStatusRef& status = m_models.findings.status();
     if (status && !status->enginePod.empty()) {
@@ -278,7 +283,7 @@ QString ClusterMap::explainMissingPackets() const {
     }
     if (!packets.isLive()) {
         return packets.availability() == PacketLogModel::Availability::Inherent
-                   ? tr("Select a message to follow it")
+                   ? reasonIf(!scene().message, tr("Select a message to follow it"))
                    : tr("No packet capture");
     }
     if (scene().layout.form != MapLayout::Form::Ring) {
@@ -292,16 +297,11 @@ QString ClusterMap::explainMissingPackets() const {
 }
 
 QString ClusterMap::describeTraffic() const {
-    const MapLayout::Form form = scene().layout.form;
-    if (scene().message && hasSpread(*scene().message) && form != MapLayout::Form::Summary) {
-        return form == MapLayout::Form::Ring ? tr("First copy to each node")
-                                             : tr("Dash: no copy seen");
-    }
     if (QString reason = explainMissingPackets(); !reason.isEmpty()) {
         return reason;
     }
     if (m_models.status.capabilities().hasPeerTraffic) {
-        return tr("Packets between the nodes");
+        return {};
     }
     return m_models.status.isObserving() ? tr("Swimscope’s measurements only")
                                          : tr("Packets of the local node only");
@@ -311,7 +311,7 @@ void ClusterMap::updatePacketSource() {
     if (!m_isShown) {
         return;
     }
-    m_packetSource->setText(describeTraffic());
+    setPacketNote(describeTraffic());
     if (!explainMissingPackets().isEmpty()) {
         disconnect(m_packetConnection);
         clearPackets();
@@ -324,6 +324,10 @@ void ClusterMap::updatePacketSource() {
 }
 
 void ClusterMap::handlePacket(const LoggedPacket& logged) {
+    // The poller can reach both sides. Its packets would make the local node look like a bridge.
+    if (logged.packet.isMeasurement && scene().map.partition && scene().map.localNode) {
+        return;
+    }
     if (const std::optional<MapPacket> packet = MapPacket::fromCapture(logged)) {
         addPacket(*packet);
     }

@@ -9,7 +9,6 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/map/map_view.h"
 
-class QLabel;
 class QMenu;
 class QPushButton;
 
@@ -42,7 +41,7 @@ private:
     void makeControls();
     void fillGroupMenu(QMenu& menu);
     std::string findGroupTag() const;
-    MapCenter describeCenter(const MapSnapshot& map) const;
+    MapHost describeHost(const MapSnapshot& map) const;
     void scheduleRefresh(std::chrono::milliseconds delay);
     bool isLarge() const;
     void followStates();
@@ -60,7 +59,6 @@ private:
     NodesPane& m_nodes;
     QWidget* m_controls;
     QPushButton* m_groupButton;
-    QLabel* m_packetSource;
     /// Unset until the user chooses. An empty key turns the groups off.
     std::optional<std::string> m_chosenTag;
     QTimer m_refreshTimer;

@@ -1,15 +1,15 @@
 #include "gui/pages/map/map_painter.h"
 
+#include <QMap>
 #include <QPainter>
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <map>
 #include <utility>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_row.h"
-#include "gui/models/logs/transmission_table_model.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/widgets/network_paint.h"
 #include "gui/widgets/style/packet_color.h"
@@ -21,8 +21,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr std::array kMapGroupHues{&Theme::series1, &Theme::series2, &Theme::series3,
-                                   &Theme::series6};
+constexpr double kMapPacketRadius = 3.5;
 
 /// The painter is scaled to the zoom, so the fonts have fixed sizes and unhinted widths.
 QFont makeMapFont(int pixels, QFont::Weight weight) {
@@ -33,13 +32,13 @@ QFont makeMapFont(int pixels, QFont::Weight weight) {
     return font;
 }
 QFont mapNameFont() {
-    return makeMapFont(12, QFont::DemiBold);
+    return makeMapFont(13, QFont::DemiBold);
 }
 QFont mapDetailFont() {
-    return makeMapFont(11, QFont::Normal);
+    return makeMapFont(12, QFont::Normal);
 }
-QFont mapPacketFont() {
-    return makeMapFont(10, QFont::Medium);
+QFont mapTagFont() {
+    return makeMapFont(11, QFont::Medium);
 }
 
 double measureMapText(const QString& text, const QFont& font) {
@@ -48,18 +47,6 @@ double measureMapText(const QString& text, const QFont& font) {
 
 QRectF growMapRect(const QRectF& rect, double margin) {
     return rect.adjusted(-margin, -margin, margin, margin);
-}
-
-QColor blendOver(const QColor& background, const QColor& color) {
-    return QColor::fromRgbF(std::lerp(background.redF(), color.redF(), color.alphaF()),
-                            std::lerp(background.greenF(), color.greenF(), color.alphaF()),
-                            std::lerp(background.blueF(), color.blueF(), color.alphaF()));
-}
-
-QPainterPath toPainterPath(const MapRoute& route) {
-    QPainterPath path(route.from);
-    path.quadTo(route.control, route.to);
-    return path;
 }
 
 class MapPainter {
@@ -74,19 +61,20 @@ public:
     void paint() {
         m_painter.setOpacity(m_scene.groupOpacity);
         if (isRing()) {
-            paintRingBackground();
+            paintBands();
+            paintLinks();
+            paintBrokenLinks();
+            paintFirstCopies();
         } else {
             for (const PlacedGroup& group : m_layout.groups) {
                 paintCard(group);
             }
         }
         paintPartition();
-        paintFirstCopies();
         for (const PlacedNode& placed : m_layout.nodes) {
             const MapNode& node = m_map.nodes[placed.node];
             m_painter.setOpacity(node.isFilteredOut ? kDimmedOpacity : 1);
             if (isRing()) {
-                paintSpoke(placed, node);
                 paintDisc(placed, node);
                 m_painter.setOpacity(m_painter.opacity() * m_scene.groupOpacity);
                 paintLabel(placed, node);
@@ -94,8 +82,12 @@ public:
                 paintSquare(placed, node);
             }
         }
-        if (!m_layout.center.isEmpty()) {
-            paintCenter();
+        m_painter.setOpacity(1);
+        if (m_layout.host) {
+            paintHost(*m_layout.host);
+        }
+        if (!m_map.nodes.isEmpty()) {
+            paintFooter();
         }
     }
 
@@ -103,12 +95,10 @@ private:
     using Status = events::RecipientStatus;
     using GroupCounts = QList<std::pair<MemberState, int>>;
     static constexpr double kDimmedOpacity = 0.25;
-    static constexpr QSizeF kBadge{15, 15};
+    static constexpr QSizeF kBadge{14, 14};
 
     bool isRing() const { return m_layout.form == MapLayout::Form::Ring; }
-    QColor makeWash(const QColor& hue) const {
-        return withOpacity(hue, m_colors.isDark ? 0.15 : 0.1);
-    }
+    bool isSelected(int node) const { return m_scene.selection.contains(m_map.nodes[node].name); }
     StateColors findColors(MemberState state) const {
         return stateColors(m_map.isStale ? MemberState::Unknown : state);
     }
@@ -132,75 +122,100 @@ private:
         m_painter.drawRoundedRect(rect, radius, radius);
     }
 
-    void paintRingBackground() {
-        if (m_layout.groups.size() != 1 && !m_map.partition) {
-            m_painter.setPen(QPen(m_colors.border, 1, Qt::DashLine));
-            m_painter.setBrush(Qt::NoBrush);
-            m_painter.drawEllipse(m_layout.orbit);
+    void readMessage(const events::MessageRecord& message) {
+        for (const events::Transmission& copy : message.transmissions) {
+            if (copy.isFirstCopy && hasSpread(message)) {
+                m_receipts.insert(NodeName(copy.to), Status::Sent);
+                addFirstCopy(copy);
+            }
         }
+        for (const events::RecipientResult& result : message.recipients) {
+            m_receipts.insert(NodeName(result.node), result.status());
+        }
+    }
+
+    void addFirstCopy(const events::Transmission& copy) {
+        const std::optional<int> to = isRing() ? m_map.find(NodeName(copy.to)) : std::nullopt;
+        if (!to) {
+            return;
+        }
+        const std::optional<int> from = m_map.find(NodeName(copy.from));
+        const std::optional<QLineF> route = m_layout.findRoute(from, to);
+        // Only the session's own message can have come from the host.
+        if (route && (from || m_scene.message->isOutgoing())) {
+            m_firstCopies << *route;
+        }
+    }
+
+    void paintBands() {
+        const QPen pen(withOpacity(m_colors.series1, 0.07), m_layout.bandWidth, Qt::SolidLine,
+                       Qt::RoundCap);
         for (const PlacedGroup& placed : m_layout.groups) {
-            paintBand(placed,
-                      m_colors.*kMapGroupHues.at(m_scene.groupColors.value(placed.group.title)));
+            QPainterPath arc;
+            arc.addPolygon(placed.arc);
+            m_painter.strokePath(arc, pen);
+            paintBox(placed.title, placed.title.height() / 2, withOpacity(m_colors.series1, 0.1));
+            paintText(placed.title, placed.group.title, mapTagFont(), m_colors.text2);
         }
+    }
+
+    /// All links of a large ring would fill it, so it has only those of the selected nodes.
+    void paintLinks() {
+        constexpr int kMaxMeshNodes = 16;
+        const bool hasMesh = m_map.nodes.size() <= kMaxMeshNodes;
+        if (!hasMesh || m_map.links.isEmpty()) {
+            m_painter.setPen(QPen(m_colors.border, 1, Qt::DotLine));
+            m_painter.setBrush(Qt::NoBrush);
+            if (m_map.nodes.size() > 2) {
+                m_painter.drawEllipse(m_layout.orbit);
+            }
+        }
+        for (const MapLink& link : m_map.links) {
+            const bool isEmphasized = isSelected(link.from) || isSelected(link.to);
+            if (hasMesh || isEmphasized) {
+                // A cosmetic pen is several times faster than a scaled one.
+                m_painter.setPen(QPen(withOpacity(m_colors.series1, isEmphasized ? 0.6 : 0.17), 0));
+                m_painter.drawLine(m_layout.findRoute(link.from, link.to).value_or(QLineF()));
+            }
+        }
+    }
+
+    void paintBrokenLinks() {
+        using Arrows = BrokenLinkStyle::Arrows;
         for (const MapLink& link : m_map.brokenLinks) {
-            using Arrows = BrokenLinkStyle::Arrows;
-            if (const std::optional<MapRoute> route = m_layout.findRoute(link.from, link.to)) {
-                paintBrokenLink(m_painter, toPainterPath(*route),
+            if (const std::optional<QLineF> route = m_layout.findRoute(link.from, link.to)) {
+                paintBrokenLink(m_painter, *route,
                                 {m_colors.error, link.isOneWay ? Arrows::Forward : Arrows::Both});
             }
         }
-    }
-
-    void paintBand(const PlacedGroup& placed, const QColor& hue) {
-        QPainterPath arc;
-        arc.addPolygon(placed.arc);
-        // An opaque band hides the dashed orbit.
-        const QColor color = blendOver(m_colors.surface, makeWash(hue));
-        m_painter.strokePath(arc, QPen(color, m_layout.bandWidth, Qt::SolidLine, Qt::RoundCap));
-        if (!placed.title.isEmpty()) {
-            paintBox(placed.title, 4, m_colors.surface, withOpacity(hue, kDimmedOpacity));
-            paintText(growMapRect(placed.title, -4), placed.group.title, m_detailFont, hue);
-        }
-    }
-
-    void readMessage(const events::MessageRecord& message) {
-        if (!hasSpread(message)) {
-            for (const events::RecipientResult& result : message.recipients) {
-                m_receipts.insert(NodeName(result.node), result.status());
-            }
-            return;
-        }
-        for (const NodeName& node : listUnknownRecipients(message)) {
-            m_missed << node;
-        }
-        for (const events::Transmission& copy : message.transmissions) {
-            if (copy.isFirstCopy && isRing()) {
-                m_firstCopies.insert(NodeName(copy.to), copy);
+        for (const PlacedNode& placed : m_layout.nodes) {
+            const std::optional<QLineF> route = m_layout.findRoute(m_map.localNode, placed.node);
+            if (route && m_map.nodes[placed.node].losesPings) {
+                paintBrokenLink(m_painter, *route, {.color = m_colors.error, .crossPosition = 0.8});
             }
         }
     }
 
-    /// The times are in the labels of the nodes. On the arrows, they would hide the crossings.
     void paintFirstCopies() {
-        const QPen pen(m_messageColor, 1.5, Qt::SolidLine, Qt::FlatCap);
-        for (const events::Transmission& copy : std::as_const(m_firstCopies)) {
-            const std::optional<MapRoute> route =
-                m_layout.findRoute(m_map.find(NodeName(copy.from)), m_map.find(NodeName(copy.to)));
-            if (route) {
-                m_painter.strokePath(toPainterPath(*route), pen);
-                paintArrow(m_painter, {route->to - route->directionAt(0.95), route->to},
-                           m_messageColor, 1);
-            }
+        for (const QLineF& route : std::as_const(m_firstCopies)) {
+            paintCopyArrow(route);
         }
+    }
+
+    void paintCopyArrow(QLineF line) {
+        paintArrow(m_painter, line, m_messageColor, 0.5);
+        line.setLength(std::max(line.length() - 8, 1.0));
+        m_painter.setPen(QPen(m_messageColor, 1.75, Qt::SolidLine, Qt::RoundCap));
+        m_painter.drawLine(line);
     }
 
     void paintPartition() {
         if (m_layout.cuts.isEmpty()) {
             return;
         }
-        for (const QLineF& cut : m_layout.cuts) {
-            paintBrokenLink(m_painter, cut, {.color = m_colors.error, .crossSize = 5});
-        }
+        m_painter.setPen(QPen(m_colors.error, 1.5, Qt::DashLine, Qt::RoundCap));
+        m_painter.drawLines(m_layout.cuts);
+        paintBox(m_layout.cutCaption.adjusted(0, -3, 0, 3), 8, m_colors.errorTint);
         const MapPartition& partition = *m_map.partition;
         QString text = MapText::tr("Partition:\n%1 groups").arg(partition.groupCount);
         if (partition.brokenLinks > 0) {
@@ -214,58 +229,50 @@ private:
         }
     }
 
-    /// A node has a line only if its pings have a result.
-    void paintSpoke(const PlacedNode& placed, const MapNode& node) {
-        if (!m_map.hasCenter) {
-            return;
-        }
-        const QLineF spoke = m_layout.findSpoke(placed);
-        if (node.losesPings) {
-            paintBrokenLink(m_painter, spoke, {m_colors.error});
-        } else if (!node.rttText.isEmpty() && !m_map.isStale) {
-            m_painter.setPen(m_scene.selection.contains(node.name) ? m_colors.focus
-                                                                   : m_colors.borderStrong);
-            m_painter.drawLine(spoke);
-        }
-    }
-
+    /// The glyph in the center always shows the state. The area around it shows the delivery of a
+    /// selected message, and otherwise repeats the state.
     void paintDisc(const PlacedNode& placed, const MapNode& node) {
         const QRectF& body = placed.body;
-        const StateColors colors = findColors(node.state);
-        const QPointF center = body.center();
         const double radius = body.width() / 2;
-        const bool isGray = colors.fill == colors.tint;
-        QColor outline = isGray ? colors.outline : colors.fill;
-        if (placed.node == m_map.localNode) {
-            constexpr double kHaloWidth = 6;
-            outline = m_colors.focus;
-            paintBox(growMapRect(body, kHaloWidth), radius + kHaloWidth,
-                     withOpacity(outline, kDimmedOpacity));
+        const StateColors colors = findColors(node.state);
+        const QColor hue = colors.fill == colors.tint ? colors.outline : colors.fill;
+        paintBox(body, radius, m_colors.surface);
+        if (m_receipts.contains(node.name)) {
+            paintReceiptShape(m_painter, body, radius, m_receipts[node.name]);
+            paintBox(growMapRect(body, -radius * 0.36), radius, m_colors.surface);
+        } else {
+            const QColor ring = placed.node == m_map.localNode ? m_colors.series1 : hue;
+            paintBox(growMapRect(body, 1), radius + 1, withOpacity(ring, 0.16));
+            paintBox(growMapRect(body, -radius / 4), radius, m_colors.surface,
+                     QPen(ring, radius / 10));
         }
-        paintNodeBody(m_painter, center, radius + 1, {m_colors.surface, m_colors.surface});
-        paintNodeBody(m_painter, center, radius - 1,
-                      {colors.tint, node.timer ? colors.tint : outline, node.hasEnded()});
+        const double glyphSide = std::max(radius * 0.9, 9.0);
+        paintGlyph(m_painter, makeRectAround(body.center(), {glyphSide, glyphSide}),
+                   severityGlyph(node.state), m_map.isStale);
+        double reach = radius + 3;
         if (node.timer) {
-            paintTimerRing(m_painter, center, radius, node.timer->share, outline);
+            paintTimerRing(m_painter, body.center(), reach - 1, node.timer->share, hue);
+            reach += 3;
         }
-        paintGlyph(m_painter, makeRectAround(center, body.size() / 2), severityGlyph(node.state),
-                   m_map.isStale);
-        if (m_scene.selection.contains(node.name)) {
-            paintNodeSelection(m_painter, center, radius, m_colors.focus);
+        if (isSelected(placed.node)) {
+            paintBox(growMapRect(body, reach - radius), reach, Qt::NoBrush,
+                     QPen(m_colors.focus, 2));
         }
-        paintBadges(growMapRect(body, -4), node);
+        paintBadges(growMapRect(body, -radius / 6), node);
     }
 
     void paintBadges(const QRectF& body, const MapNode& node) {
+        const QSizeF size = kBadge.boundedTo(body.size() * 0.75);
         if (node.hasFinding()) {
-            paintGlyph(m_painter, makeRectAround(body.topLeft(), kBadge),
-                       severityGlyph(node.findingSeverity));
+            const QRectF badge = makeRectAround(body.topLeft(), size);
+            paintBox(badge, size.width(), m_colors.surface);
+            paintGlyph(m_painter, badge, severityGlyph(node.findingSeverity));
         }
-        if (m_receipts.contains(node.name) && !node.hasEnded()) {
-            paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge),
-                              m_receipts[node.name]);
-        } else if (m_missed.contains(node.name)) {
-            paintReceiptGlyph(m_painter, makeRectAround(body.topRight(), kBadge), Status::Unknown);
+        const Status receipt = m_receipts.value(node.name, Status::Unknown);
+        if (receipt == Status::Confirmed || receipt == Status::Failed) {
+            const QRectF badge = makeRectAround(body.topRight(), size);
+            paintBox(growMapRect(badge, 1), size.width(), m_colors.surface);
+            paintReceiptGlyph(m_painter, growMapRect(badge, -1), receipt);
         }
     }
 
@@ -285,54 +292,100 @@ private:
         return node.timer ? value : node.stateText;
     }
 
+    /// In a label of one line, the detail follows the name if both fit.
     void paintLabel(const PlacedNode& placed, const MapNode& node) {
-        paintText(findLine(placed.label, 0), node.label(), m_nameFont,
-                  node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
-        QString detail = describeNode(node, placed.label.width());
-        QColor color = findColors(node.state).text;
-        if (m_missed.contains(node.name) && !node.timer) {
-            detail = MapText::tr("no copy seen");
-            color = m_messageColor;
-        } else if (m_firstCopies.contains(node.name) && !node.timer) {
-            detail = formatElapsed(m_firstCopies[node.name]);
-            color = m_messageColor;
-        } else if (placed.node == m_map.localNode && node.stateText.isEmpty()) {
-            detail = m_scene.center.role;
-            color = m_colors.link;
+        constexpr double kSpacing = 5;
+        QRectF nameRect = findLine(placed.label, 0);
+        QRectF detailRect = findLine(placed.label, 1);
+        if (placed.label.height() < 2 * kMapLineHeight) {
+            const double taken = measureMapText(node.label(), m_nameFont) + kSpacing;
+            nameRect = placed.label;
+            detailRect = placed.alignment == Qt::AlignLeft ? nameRect.adjusted(taken, 0, 0, 0)
+                                                           : nameRect.adjusted(0, 0, -taken, 0);
         }
-        paintText(findLine(placed.label, 1), detail, m_detailFont, color, placed.alignment);
+        paintText(nameRect, node.label(), m_nameFont,
+                  node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
+        QString detail = describeNode(node, detailRect.width());
+        QColor color = m_colors.text2;
+        if (node.state != MemberState::Alive) {
+            color = findColors(node.state).text;
+        } else if (placed.node == m_map.localNode && node.stateText.isEmpty()) {
+            detail = MapText::tr("local node");
+            color = m_colors.link;
+        } else if (node.losesPings) {
+            color = m_colors.error;
+        }
+        if (measureMapText(detail, m_detailFont) <= detailRect.width()) {
+            paintText(detailRect, detail, m_detailFont, color, placed.alignment);
+        }
     }
 
-    void paintCenter() {
-        const MapNode* node = m_map.localNode ? &m_map.nodes[*m_map.localNode] : nullptr;
-        const bool isDimmed = node && node->isFilteredOut;
-        m_painter.setOpacity(isDimmed ? kDimmedOpacity : 1);
-        const QRectF& pill = m_layout.center;
-        const QRectF halo = growMapRect(pill, 4);
-        const bool isSelected = node && m_scene.selection.contains(node->name);
-        paintBox(halo, halo.height() / 2, makeWash(m_colors.focus),
-                 isSelected ? QPen(m_colors.focus, 3) : QPen(Qt::NoPen));
-        // A host is only outlined, because it is not a member.
-        paintBox(pill, pill.height() / 2, node ? m_colors.accent : m_colors.surface,
-                 QPen(m_colors.accent, 1.5));
-        const QColor color = node && !isDimmed ? m_colors.onAccent : m_colors.text;
-        constexpr double kTextInset = 7;
-        const QRectF text = pill.adjusted(kTextInset, 0, -kTextInset, 0);
-        // A wider pill would leave no room for packets, so a long name has the smaller font.
-        const bool nameFits = measureMapText(m_scene.center.name, m_nameFont) <= text.width();
-        paintText(isRing() ? findLine(text, 0) : text, m_scene.center.name,
-                  nameFits ? m_nameFont : m_detailFont, color);
-        if (isRing()) {
-            paintText(findLine(text, 1).translated(0, -1), m_scene.center.role, m_detailFont,
-                      color);
+    /// The host is a screen instead of a disc, because it is not a node.
+    void paintHost(const PlacedNode& host) {
+        const QRectF screen = makeRectAround(host.body.center() - QPointF(0, 2), {26, 18});
+        paintBox(screen, 3, m_colors.infoTint,
+                 QPen(m_colors.series1, 1.6, Qt::SolidLine, Qt::RoundCap));
+        m_painter.drawLine(screen.bottomLeft() + QPointF(-3, 4),
+                           screen.bottomRight() + QPointF(3, 4));
+        paintText(findLine(host.label, 0), m_scene.host.name, m_nameFont, m_colors.text);
+        paintText(findLine(host.label, 1), m_scene.host.role, m_detailFont, m_colors.link);
+    }
+
+    /// Paints the legend at the left of `row`, and returns the rest of the row.
+    QRectF paintLegend(QRectF row) {
+        constexpr double kMarkWidth = 12;
+        constexpr double kArrowWidth = 22;
+        const auto paintEntry = [&](double markWidth, const QString& text) {
+            row.adjust(markWidth + 6, 0, 0, 0);
+            paintText(row, text, m_detailFont, m_colors.text2, Qt::AlignLeft);
+            row.adjust(measureMapText(text, m_detailFont) + kMapSideMargin, 0, 0, 0);
+        };
+        const double y = row.center().y();
+        const QList<Status> shown = m_receipts.values();
+        for (const Status status :
+             {Status::Confirmed, Status::Sent, Status::Failed, Status::Unknown}) {
+            if (shown.contains(status)) {
+                paintReceiptGlyph(m_painter,
+                                  {row.left(), y - kMarkWidth / 2, kMarkWidth, kMarkWidth}, status);
+                paintEntry(kMarkWidth, translatePhrase(events::formatRecipientStatus(status)));
+            }
         }
-        if (node) {
-            paintBadges(growMapRect(pill, -4), *node);
+        if (!m_firstCopies.isEmpty()) {
+            paintCopyArrow({row.left(), y, row.left() + kArrowWidth, y});
+            paintEntry(kArrowWidth, MapText::tr("First copy"));
         }
-        if (node && node->state != MemberState::Alive) {
-            paintGlyph(m_painter, makeRectAround(growMapRect(pill, -4).bottomRight(), kBadge),
-                       severityGlyph(node->state), m_map.isStale);
+        return row;
+    }
+
+    void paintFooter() {
+        QRectF row = m_layout.footer;
+        if (m_layout.form != MapLayout::Form::Summary) {
+            row = paintLegend(row);
         }
+        QStringList notes{m_scene.packetNote};
+        if (m_map.omittedCount > 0) {
+            notes.prepend(MapText::tr("Not shown: %1 dead or left")
+                              .arg(TextFormat::number(m_map.omittedCount)));
+        }
+        for (const QString& note : notes) {
+            const double width = measureMapText(note, m_detailFont);
+            if (width <= row.width()) {
+                paintText(row, note, m_detailFont, m_colors.text3, Qt::AlignRight);
+                row.adjust(0, 0, -width - 2 * kMapSideMargin, 0);
+            }
+        }
+    }
+
+    void paintSquareReceipt(const QRectF& body, const MapNode& node) {
+        const QRectF core =
+            makeRectAround(body.center(), body.size() * (node.isUnhealthy() ? 0.75 : 0.45));
+        const bool showsFinding = node.state == MemberState::Alive && node.hasFinding();
+        paintReceiptShape(m_painter, growMapRect(body, -0.5), body.width() / 5,
+                          m_receipts[node.name]);
+        paintBox(growMapRect(core, 0.5), core.width(), m_colors.surface);
+        paintGlyph(m_painter, core,
+                   showsFinding ? severityGlyph(node.findingSeverity) : severityGlyph(node.state),
+                   m_map.isStale);
     }
 
     void paintSquare(const PlacedNode& placed, const MapNode& node) {
@@ -341,7 +394,9 @@ private:
         const double radius = body.width() / 5;
         const QRectF mark = makeRectAround(body.center(), body.size().boundedTo(kBadge));
         const StateColors colors = findColors(node.state);
-        if (node.state != MemberState::Alive) {
+        if (m_receipts.contains(node.name) && m_layout.form == MapLayout::Form::Squares) {
+            paintSquareReceipt(body, node);
+        } else if (node.state != MemberState::Alive) {
             const bool hasFrame =
                 placed.label.isEmpty() && (node.hasFinding() || body.width() > mark.width());
             const QPen frame(colors.fill, node.hasFinding() ? 2 : 1);
@@ -355,18 +410,16 @@ private:
             paintBox(body, radius,
                      withOpacity(m_map.isStale ? colors.outline : colors.fill, kAliveOpacity));
         }
-        const Status receipt = m_receipts.value(node.name, Status::Unknown);
-        const bool isMarked = receipt != Status::Unknown || m_missed.contains(node.name);
-        if (isMarked && !node.isUnhealthy() && !node.hasEnded()) {
-            paintReceiptGlyph(m_painter, mark, receipt);
-        }
         if (m_scene.selection.contains(node.name)) {
-            paintBox(growMapRect(body | placed.label, 1), radius, Qt::NoBrush,
-                     QPen(m_colors.focus, 2));
+            paintBox(growMapRect(body, 1), radius, Qt::NoBrush, QPen(m_colors.focus, 2));
         }
-        if (!placed.label.isEmpty()) {
-            paintText(placed.label, node.name.escaped(), m_detailFont, m_colors.text,
-                      Qt::AlignLeft);
+        if (placed.label.isEmpty()) {
+            return;
+        }
+        if (placed.node == m_map.localNode) {
+            paintLabel(placed, node);
+        } else {
+            paintText(placed.label, node.label(), m_detailFont, m_colors.text, Qt::AlignLeft);
         }
     }
 
@@ -415,7 +468,6 @@ private:
         const bool isFilteredOut = std::ranges::all_of(
             group.nodes, [this](int node) { return m_map.nodes[node].isFilteredOut; });
         m_painter.setOpacity(isFilteredOut ? kDimmedOpacity : 1);
-        paintBox(growMapRect(placed.card, -0.5), kSpacing, m_colors.sunken, m_colors.border);
         const QString title = group.title.isEmpty() ? MapText::tr("Nodes") : group.title;
         paintText(placed.title, title, m_nameFont, m_colors.text, Qt::AlignLeft);
         const GroupCounts counts = countStates(group);
@@ -457,42 +509,19 @@ private:
     const QFont m_nameFont = mapNameFont();
     const QFont m_detailFont = mapDetailFont();
     const QColor m_messageColor = packetColor(capture::PacketKind::User);
-    /// For a selected message without a spread.
+    /// The delivery of the selected message.
     QMap<NodeName, Status> m_receipts;
-    /// For the selected spread: the nodes without a copy, and the first copy to each other node.
-    QSet<NodeName> m_missed;
-    QMap<NodeName, events::Transmission> m_firstCopies;
+    QList<QLineF> m_firstCopies;
 };
 
 }  // namespace
 
-void assignGroupColors(MapScene& scene) {
-    QMap<QString, std::size_t> colors;
-    std::array<int, kMapGroupHues.size()> uses{};
-    const auto assign = [&](const QString& title, std::size_t color) {
-        colors[title] = color;
-        ++uses.at(color);
-    };
-    for (const MapGroup& group : std::as_const(scene.map.groups)) {
-        if (scene.groupColors.contains(group.title)) {
-            assign(group.title, scene.groupColors[group.title]);
-        }
-    }
-    for (const MapGroup& group : std::as_const(scene.map.groups)) {
-        if (!colors.contains(group.title)) {
-            assign(group.title,
-                   static_cast<std::size_t>(std::ranges::min_element(uses) - uses.begin()));
-        }
-    }
-    scene.groupColors = colors;
-}
-
-MapMetrics makeMapMetrics(const QSizeF& size, const MapCenter& center) {
-    return {size,
-            std::max(measureMapText(center.name, mapNameFont()),
-                     measureMapText(center.role, mapDetailFont())),
+MapMetrics makeMapMetrics(const QSizeF& size, const MapHost& host) {
+    const double hostWidth = std::max(measureMapText(host.name, mapNameFont()),
+                                      measureMapText(host.role, mapDetailFont()));
+    return {size, host.name.isEmpty() ? 0 : hostWidth,
             [font = mapNameFont()](const QString& text) { return measureMapText(text, font); },
-            [font = mapDetailFont()](const QString& text) { return measureMapText(text, font); }};
+            [font = mapTagFont()](const QString& text) { return measureMapText(text, font); }};
 }
 
 void paintMap(QPainter& painter, const MapScene& scene) {
@@ -502,27 +531,20 @@ void paintMap(QPainter& painter, const MapScene& scene) {
     painter.restore();
 }
 
-PacketSprite::PacketSprite(MapPacket packet, const MapRoute& route, double progress)
+PacketSprite::PacketSprite(MapPacket packet, const QLineF& route, double progress)
     : m_packet(std::move(packet)) {
     constexpr double kFadeShare = 0.12;
-    constexpr double kTipLength = 8;
-    constexpr double kTrailLength = 40;
+    constexpr double kTrailLength = 30;
     m_opacity = std::min({progress / kFadeShare, (1 - progress) / kFadeShare, 1.0});
-    if (m_packet.isDot()) {
-        m_pill = QRectF(route.pointAt(progress), QSizeF(0, 0));
-        m_arrow = {m_pill.center(), m_pill.center()};
-        return;
-    }
-    const QPointF direction = route.directionAt(progress);
-    const QSizeF size = measurePacketPill(m_packet.label, mapPacketFont());
-    const double reach = measurePillRadius(size, direction);
-    const double length = std::max(QLineF(route.from, route.to).length(), 1.0);
-    // The pill stays between the two nodes, unless the route is too short for a visible movement.
+    const QSizeF size =
+        m_packet.isDot() ? QSizeF(0, 0) : measurePacketPill(m_packet.label, mapTagFont());
+    const double reach = size.width() / 2;
+    const double length = std::max(route.length(), 1.0);
+    // A pill stays between the two nodes, unless the route is too short for a visible movement.
     const double inset = std::min(reach / length, 0.25);
     const double t = std::lerp(inset, 1 - inset, progress);
     m_pill = makeRectAround(route.pointAt(t), size);
-    m_arrow = {route.pointAt(std::max(t - (reach + kTrailLength) / length, 0.0)),
-               m_pill.center() + direction * (reach + kTipLength)};
+    m_trail = {route.pointAt(std::max(t - (reach + kTrailLength) / length, 0.0)), m_pill.center()};
 }
 
 void PacketSprite::avoidLabels(const std::vector<PacketSprite>& others) {
@@ -535,28 +557,27 @@ void PacketSprite::avoidLabels(const std::vector<PacketSprite>& others) {
 }
 
 QRectF PacketSprite::bounds() const {
-    constexpr double kArrowMargin = 6;
-    return growMapRect(m_pill | QRectF(m_arrow.p1(), m_arrow.p2()).normalized(), kArrowMargin);
+    return growMapRect(m_pill | QRectF(m_trail.p1(), m_trail.p2()).normalized(),
+                       kMapPacketRadius + 1);
 }
 
 void PacketSprite::paint(QPainter& painter) const {
-    const QColor color = packetColor(m_packet.kind);
-    if (m_packet.isDot()) {
-        constexpr double kDotOpacity = 0.45;
-        painter.setOpacity(m_opacity * kDotOpacity);
-        paintPacketDot(painter, m_pill.center(), 3, color);
-        return;
-    }
-    painter.setOpacity(m_opacity);
-    QLinearGradient trail(m_arrow.p1(), m_pill.center());
-    trail.setStops({{0, withOpacity(color, 0)}, {1, color}});
-    painter.setPen(QPen(trail, 3));
-    painter.drawLine(m_arrow.p1(), m_pill.center());
-    paintArrow(painter, {m_pill.center(), m_arrow.p2()}, color, 1);
+    constexpr double kRoutineOpacity = 0.6;
+    constexpr double kTrailOpacity = 0.3;
+    // A probe has the color of the links that it measures.
+    const QColor color =
+        m_packet.kind == capture::PacketKind::Probe ? theme().series1 : packetColor(m_packet.kind);
+    const QPointF head = m_trail.p2();
+    const QPointF side = QLineF::fromPolar(kMapPacketRadius, m_trail.angle() + 90).p2();
+    painter.setOpacity(m_opacity * (m_packet.isDot() ? kRoutineOpacity : 1));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(withOpacity(color, kTrailOpacity));
+    painter.drawConvexPolygon(QPolygonF{m_trail.p1(), head + side, head - side});
     if (m_pill.isEmpty()) {
-        return;
+        paintPacketDot(painter, head, kMapPacketRadius, color);
+    } else {
+        paintPacketPill(painter, m_pill, m_packet.label, {color, theme().surface, mapTagFont()});
     }
-    paintPacketPill(painter, m_pill, m_packet.label, {color, theme().surface, mapPacketFont()});
 }
 
 }  // namespace swimscope::gui

@@ -34,8 +34,8 @@ base::Instant readAnimationClock() {
 double findMapScale(const QSizeF& size, qsizetype nodeCount) {
     constexpr double kBodyPixels = 13;
     constexpr int kMaxEnlargedNodes = 10;
-    constexpr double kMaxEnlargement = 1.5;
-    constexpr QSizeF kRoomySize(700, 400);
+    constexpr double kMaxEnlargement = 1.25;
+    constexpr QSizeF kRoomySize(800, 400);
     const double scale = QFontInfo(fontForRole(FontRole::Body)).pixelSize() / kBodyPixels;
     if (nodeCount > kMaxEnlargedNodes) {
         return scale;
@@ -102,16 +102,15 @@ MapView::MapView(QWidget* parent) : QAbstractScrollArea(parent) {
     connect(&Zoom::instance(), &Zoom::changed, this, &MapView::updateLayout);
 }
 
-void MapView::setSnapshot(MapSnapshot map, MapCenter center) {
-    if (m_scene.map == map && m_scene.center == center) {
+void MapView::setSnapshot(MapSnapshot map, MapHost host) {
+    if (m_scene.map == map && m_scene.host == host) {
         return;
     }
     if (m_scene.map.groups != map.groups) {
         startTransition();
     }
     m_scene.map = std::move(map);
-    m_scene.center = std::move(center);
-    assignGroupColors(m_scene);
+    m_scene.host = std::move(host);
     updateLayout();
 }
 
@@ -133,11 +132,18 @@ void MapView::setMessage(const events::MessageRef& message) {
     }
 }
 
+void MapView::setPacketNote(const QString& note) {
+    if (m_scene.packetNote != note) {
+        m_scene.packetNote = note;
+        invalidate();
+    }
+}
+
 void MapView::updateLayout() {
     const MapLayout::Form before = m_scene.layout.form;
     const QSizeF size = viewport()->size();
     m_scale = findMapScale(size, m_scene.map.nodes.size());
-    m_scene.layout = layOutMap(m_scene.map, makeMapMetrics(size / m_scale, m_scene.center));
+    m_scene.layout = layOutMap(m_scene.map, makeMapMetrics(size / m_scale, m_scene.host));
     invalidate();
     if (m_scene.layout.form != before) {
         m_transition.stop();
@@ -187,7 +193,7 @@ MapScene MapView::interpolateScene() const {
     return shown;
 }
 
-std::optional<MapRoute> MapView::findRoute(const MapPacket& packet) const {
+std::optional<QLineF> MapView::findRoute(const MapPacket& packet) const {
     const MapSnapshot& map = m_scene.map;
     const auto findEnd = [&map](const std::optional<NodeName>& name) {
         return name ? map.find(*name) : map.localNode;
@@ -197,7 +203,10 @@ std::optional<MapRoute> MapView::findRoute(const MapPacket& packet) const {
     };
     const std::optional<int> from = findEnd(packet.from);
     const std::optional<int> to = findEnd(packet.to);
-    if (!isShownPeer(from) && !isShownPeer(to)) {
+    const bool isSourceOmitted = packet.from && !from;
+    const bool isTargetOmitted = packet.to && !to;
+    const bool hasShownPeer = isShownPeer(from) || isShownPeer(to);
+    if (isSourceOmitted || isTargetOmitted || !hasShownPeer) {
         return std::nullopt;
     }
     return m_scene.layout.findRoute(from, to);
@@ -238,12 +247,12 @@ void MapView::advanceFrame() {
         if (!flight.packet.isDot()) {
             interval = kMapFrameInterval;
         }
-        const std::optional<MapRoute> route = findRoute(flight.packet);
+        const std::optional<QLineF> route = findRoute(flight.packet);
         if (route && flight.departure <= now && !areNodesMoving) {
             PacketSprite sprite(flight.packet, *route,
                                 isMotionReduced() ? 0.5 : flight.progress(now));
             sprite.avoidLabels(m_sprites);
-            // A newer packet is painted first, so that its arrow covers no older label.
+            // A newer packet is painted first, so that its trail covers no older label.
             m_sprites.insert(m_sprites.begin(), sprite);
         }
     }
@@ -260,7 +269,8 @@ void MapView::renderScene() {
     m_cache.setDevicePixelRatio(devicePixelRatioF());
     m_cache.fill(theme().surface);
     QPainter painter(&m_cache);
-    if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+    if (hasFocus() &&
+        (m_focusReason == Qt::TabFocusReason || m_focusReason == Qt::BacktabFocusReason)) {
         painter.setPen(QPen(theme().focus, 2));
         painter.drawRect(viewport()->rect());
     }
@@ -290,6 +300,11 @@ void MapView::paintEvent(QPaintEvent*) {
     }
 }
 
+void MapView::focusInEvent(QFocusEvent* event) {
+    m_focusReason = event->reason();
+    invalidate();
+}
+
 void MapView::resizeEvent(QResizeEvent*) {
     updateLayout();
 }
@@ -298,16 +313,8 @@ QRect MapView::toViewport(const QRectF& rect) const {
     return QTransform::fromScale(m_scale, m_scale).mapRect(rect).toAlignedRect();
 }
 
-QList<PlacedNode> MapView::listTargets() const {
-    QList<PlacedNode> targets = m_scene.layout.nodes;
-    if (m_scene.map.localNode && !m_scene.layout.center.isEmpty()) {
-        targets.prepend({*m_scene.map.localNode, m_scene.layout.center});
-    }
-    return targets;
-}
-
 QRect MapView::findNodeRect(const NodeName& name) const {
-    for (const PlacedNode& target : listTargets()) {
+    for (const PlacedNode& target : m_scene.layout.nodes) {
         if (m_scene.map.nodes[target.node].name == name) {
             return toViewport(target.body);
         }
@@ -317,7 +324,7 @@ QRect MapView::findNodeRect(const NodeName& name) const {
 
 std::optional<NodeName> MapView::findNodeAt(const QPoint& position) const {
     const QPointF point = QPointF(position) / m_scale;
-    for (const PlacedNode& target : listTargets()) {
+    for (const PlacedNode& target : m_scene.layout.nodes) {
         if (target.body.adjusted(-1, -1, 1, 1).contains(point) || target.label.contains(point)) {
             return m_scene.map.nodes[target.node].name;
         }
@@ -359,7 +366,7 @@ void MapView::keyPressEvent(QKeyEvent* event) {
     }
     // A copy, because a slot can replace the scene.
     const QList<MapNode> nodes = m_scene.map.nodes;
-    QList<PlacedNode> targets = listTargets();
+    QList<PlacedNode> targets = m_scene.layout.nodes;
     targets.removeIf([&](const PlacedNode& target) { return nodes[target.node].isFilteredOut; });
     const auto current = std::ranges::find_if(
         targets, [&](const PlacedNode& target) { return nodes[target.node].name == m_current; });

@@ -22,9 +22,10 @@ public:
     explicit MapView(QWidget* parent = nullptr);
 
     const MapScene& scene() const { return m_scene; }
-    void setSnapshot(MapSnapshot map, MapCenter center);
+    void setSnapshot(MapSnapshot map, MapHost host);
     void setSelection(QSet<NodeName> selection, std::optional<NodeName> current);
     void setMessage(const events::MessageRef& message);
+    void setPacketNote(const QString& note);
 
     /// Ignores a packet with an end that is not shown, or whose peers are all filtered out.
     void addPacket(const MapPacket& packet);
@@ -45,7 +46,7 @@ protected:
     /// With `isToggle`, adds the node to the selection or removes it.
     virtual void selectNode(const NodeName& name, bool isToggle) = 0;
 
-    void focusInEvent(QFocusEvent*) override { invalidate(); }
+    void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent*) override { invalidate(); }
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -60,15 +61,14 @@ private:
     void renderScene();
     void startTransition();
     MapScene interpolateScene() const;
-    std::optional<MapRoute> findRoute(const MapPacket& packet) const;
+    std::optional<QLineF> findRoute(const MapPacket& packet) const;
     void advanceFrame();
     QRect toViewport(const QRectF& rect) const;
-    /// Returns the placed nodes, starting with the center.
-    QList<PlacedNode> listTargets() const;
     std::optional<NodeName> findNodeAt(const QPoint& position) const;
 
     MapScene m_scene;
     std::optional<NodeName> m_current;
+    Qt::FocusReason m_focusReason = Qt::NoFocusReason;
     /// Widget pixels per layout pixel.
     double m_scale = 1;
     /// Null if it is out of date.

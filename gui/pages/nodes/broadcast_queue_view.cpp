@@ -36,7 +36,8 @@ protected:
 
 BroadcastQueueView::BroadcastQueueView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("broadcastQueue"));
-    QLabel* title = makeLabel(this, QStringLiteral("queueTitle"), FontRole::Heading);
+    QLabel* title =
+        makeLabel(this, QStringLiteral("queueTitle"), FontRole::SmallStrong, "secondary");
     title->setText(tr("Broadcast queue"));
     m_count = makeLabel(this, QStringLiteral("queueCount"), FontRole::Small, "secondary");
     m_table = new QTableWidget(this);
@@ -75,7 +76,8 @@ void BroadcastQueueView::showSample(const events::LocalNodeSample& sample) {
     }
     const int queued = static_cast<int>(sample.queue.size());
     m_table->clearContents();
-    m_table->setRowCount(static_cast<int>(std::max(m_rows.size(), kMinQueueRows)));
+    m_table->setRowCount(static_cast<int>(m_rows.size()));
+    m_table->setVisible(!m_rows.empty());
     for (int row = 0; row < std::ssize(m_rows); ++row) {
         showRow(row, /*isQueued=*/row < queued);
     }

@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <optional>
 
+#include "engine/base/key_fingerprint.h"
 #include "engine/base/key_parser.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -28,6 +29,7 @@ KeysDialog::KeysDialog(QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("keysDialog"));
     setWindowTitle(tr("Keys of the local node"));
     setAccessibleName(windowTitle());
+    m_keyring = makeParagraph(this, QStringLiteral("keysInstalled"), FontRole::Heading);
     QLabel* hint = makeParagraph(this, QStringLiteral("keysHint"), FontRole::Body, "secondary");
     hint->setText(
         tr("The primary key encrypts, and every key decrypts. Add a key on all nodes "
@@ -36,6 +38,16 @@ KeysDialog::KeysDialog(QWidget* parent) : QDialog(parent) {
     m_key->setEchoMode(QLineEdit::Password);
     m_key->setPlaceholderText(tr("Key in Base64 or hex"));
     m_key->setAccessibleName(m_key->placeholderText());
+    QLabel* fingerprint =
+        makeLabel(this, QStringLiteral("keysFingerprint"), FontRole::Body, "secondary");
+    fingerprint->setToolTip(tr("The first four digits of the key’s SHA-256"));
+    connect(m_key, &QLineEdit::textChanged, fingerprint, [fingerprint](const QString& text) {
+        fingerprint->clear();
+        if (const std::optional<base::Bytes> key = parseSingleKey(text.trimmed())) {
+            fingerprint->setText(
+                tr("Fingerprint %1").arg(QString::fromStdString(base::fingerprintKey(*key))));
+        }
+    });
     m_result = makeParagraph(this, QStringLiteral("keysResult"));
     m_result->setAlignment(Qt::AlignTop);
     QPushButton* add =
@@ -49,7 +61,9 @@ KeysDialog::KeysDialog(QWidget* parent) : QDialog(parent) {
     closeButton->setText(tr("Close"));
     auto* buttons =
         makeRowLayout(nullptr, {add, use, remove, Stretch{}, closeButton}, {.spacing = 8});
-    makeColumnLayout(this, {hint, m_key, {m_result, 1}, buttons},
+    auto* feedback =
+        makeRowLayout(nullptr, {{m_result, 1}, {fingerprint, 0, Qt::AlignTop}}, {.spacing = 8});
+    makeColumnLayout(this, {m_keyring, hint, m_key, {feedback, 1}, buttons},
                      {.margins = {20, 16, 20, 16}, .spacing = 10});
     resize(scaled(500), scaled(220));
     connect(closeButton, &QPushButton::clicked, this, &QDialog::reject);
@@ -71,6 +85,10 @@ QPushButton* KeysDialog::makeRequestButton(const QString& objectName, const QStr
         (this->*request)(*key);
     });
     return button;
+}
+
+void KeysDialog::showKeyring(const QString& text) {
+    m_keyring->setText(text);
 }
 
 void KeysDialog::showResult(const QString& text, bool failed) {

@@ -9,12 +9,14 @@ class QLineEdit;
 
 namespace swimscope::gui {
 
-/// Changes the local node's keyring, one key at a time. Never displays a key.
+/// Changes the local node's keyring, one key at a time. Displays fingerprints, never a key.
 class KeysDialog final : public QDialog {
     Q_OBJECT
 
 public:
     explicit KeysDialog(QWidget* parent = nullptr);
+    /// Shows the result of the command that lists the keys.
+    void showKeyring(const QString& text);
     void showResult(const QString& text, bool failed);
 
 Q_SIGNALS:
@@ -27,6 +29,7 @@ private:
 
     QPushButton* makeRequestButton(const QString& objectName, const QString& text, Request request);
 
+    QLabel* m_keyring;
     QLineEdit* m_key;
     QLabel* m_result;
 };

@@ -11,6 +11,20 @@
 
 namespace swimscope::gui {
 
+namespace {
+
+std::string formatEditableTagLines(base::BytesView meta) {
+    std::string lines;
+    for (const auto& [key, value] : app_protocols::decodeTagMap(meta)) {
+        if (key != app_protocols::kSwimscopeTag) {
+            lines += key + '=' + value + '\n';
+        }
+    }
+    return lines;
+}
+
+}  // namespace
+
 MetadataEditor::MetadataEditor(QWidget* parent, const QString& name, const QString& title,
                                base::BytesView initial, bool isSerf)
     : PayloadEditor(parent, name, title), m_initial(base::toBytes(initial)) {
@@ -25,15 +39,19 @@ MetadataEditor::MetadataEditor(QWidget* parent, const QString& name, const QStri
     validate();
 }
 
-bool MetadataEditor::loadTags() {
-    std::string lines;
-    for (const auto& [key, value] : app_protocols::decodeTagMap(m_initial)) {
-        if (key == app_protocols::kSwimscopeTag) {
-            m_hiddenTags.emplace(key, value);
-        } else {
-            lines += key + '=' + value + '\n';
-        }
+void MetadataEditor::setBytes(const base::Bytes& bytes) {
+    if (m_hasTagLines) {
+        setInput({.text = formatEditableTagLines(bytes)});
+    } else {
+        setPayload(toByteArray(bytes));
     }
+}
+
+bool MetadataEditor::loadTags() {
+    m_hiddenTags = app_protocols::decodeTagMap(m_initial);
+    std::erase_if(m_hiddenTags,
+                  [](const auto& tag) { return tag.first != app_protocols::kSwimscopeTag; });
+    const std::string lines = formatEditableTagLines(m_initial);
     if (encodeTagLines(QString::fromStdString(lines)).bytes != m_initial) {
         return false;
     }

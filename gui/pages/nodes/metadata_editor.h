@@ -17,6 +17,8 @@ public:
     MetadataEditor(QWidget* parent, const QString& name, const QString& title,
                    base::BytesView initial, bool isSerf);
 
+    /// Replaces the input, as an edit by the user does.
+    void setBytes(const base::Bytes& bytes);
     /// Returns at most 512 bytes, or nullopt if the input is unchanged or invalid.
     std::optional<base::Bytes> editedBytes() const;
     /// Returns why the input is invalid, or an empty string.

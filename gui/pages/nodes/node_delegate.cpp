@@ -21,20 +21,19 @@ namespace {
 
 constexpr int kGlyphSize = 14;
 constexpr int kGlyphGap = 6;
-constexpr int kSparkWidth = 52;
+/// Aligns the first column with the bars above and below the table.
+constexpr int kStateIndent = 4;
+constexpr int kSparkWidth = 56;
 constexpr int kSparkHeight = 13;
-constexpr std::size_t kSparkSamples = 40;
-constexpr int kNumberWidth = 60;
-constexpr int kChipHeight = 18;
-constexpr int kChipPadding = 4;
+constexpr int kChipPadding = 5;
 constexpr int kChipGap = 4;
+/// Fits a UUID.
+constexpr int kMaxTagColumnWidth = 320;
 constexpr int kNodeBarWidth = 26;
 constexpr int kBarHeight = 4;
 /// Minimum width of the agreement bar in pixels. A shorter bar would be unreadable.
 constexpr int kMinBarWidth = 10;
 constexpr double kStaleRowOpacity = 0.75;
-
-constexpr int kTagSampleRows = 200;
 
 using Record = const NodeRecord&;
 
@@ -43,12 +42,10 @@ const NodeRecord* recordOfCell(const QModelIndex& index) {
         index.data(NodeTableModel::RecordRole).value<const void*>());
 }
 
-bool containsTag(const app_protocols::Tags& tags, const app_protocols::Tags::value_type& tag) {
-    const auto found = tags.find(tag.first);
-    return found != tags.end() && found->second == tag.second;
-}
-
 bool isFaded(Record record) {
+    if (record.findingSeverity != diagnosis::Severity::Info) {
+        return false;
+    }
     return record.reapedAt || record.status.isAcknowledged() || record.state() == MemberState::Left;
 }
 
@@ -60,28 +57,44 @@ void paintState(QPainter& painter, const QRect& content, Record record, const QS
                 bool stale) {
     const QRect glyph(content.left(), content.center().y() - kGlyphSize / 2 + 1, kGlyphSize,
                       kGlyphSize);
-    paintGlyph(painter, QRectF(glyph), severityGlyph(record.state()), stale || record.reapedAt);
+    paintGlyph(painter, QRectF(glyph), severityGlyph(record.state()),
+               stale || (record.reapedAt && isFaded(record)));
     const QRect rest = content.adjusted(kGlyphSize + kGlyphGap, 0, 0, 0);
     paintRuns(painter, rest,
               {{text, stateColors(record.state()).text, fontForRole(FontRole::Body)}});
 }
 
+QString localNodeSuffix() {
+    return QStringLiteral("  ") + NodeDelegate::tr("local", "marks the local node");
+}
+
+int localSuffixWidth(Record record) {
+    return record.isLocal
+               ? QFontMetrics(fontForRole(FontRole::Small)).horizontalAdvance(localNodeSuffix())
+               : 0;
+}
+
 void paintName(QPainter& painter, const QRect& content, Record record) {
-    const QFont font = fontForRole(FontRole::BodyStrong);
-    std::optional<Glyph> mark;
-    if (record.findingSeverity != diagnosis::Severity::Info) {
-        mark = severityGlyph(record.findingSeverity);
-    } else if (record.isLocal) {
-        mark = Glyph::Self;
+    const QFont font = fontForRole(FontRole::Heading);
+    // The state of any other node already shows that it has a problem.
+    const bool hasMark =
+        record.findingSeverity != diagnosis::Severity::Info && record.state() == MemberState::Alive;
+    const int suffixWidth = localSuffixWidth(record);
+    const int markWidth = hasMark ? kGlyphSize + kGlyphGap : 0;
+    const QString text =
+        elideMiddle(record.name().escaped(), font, content.width() - suffixWidth - markWidth);
+    QVector<TextRun> runs{{text, bodyTextColor(record), font}};
+    if (record.isLocal) {
+        runs.append({localNodeSuffix(), theme().link, fontForRole(FontRole::Small)});
     }
-    const int markWidth = mark ? kGlyphSize + kGlyphGap : 0;
-    const QString text = elideMiddle(record.name().escaped(), font, content.width() - markWidth);
-    paintRuns(painter, content, {{text, bodyTextColor(record), font}});
-    if (mark) {
-        const int left = content.left() + QFontMetrics(font).horizontalAdvance(text) + kGlyphGap;
-        paintGlyph(painter,
-                   QRectF(left, content.center().y() - kGlyphSize / 2.0, kGlyphSize, kGlyphSize),
-                   *mark);
+    paintRuns(painter, content, runs);
+    if (hasMark) {
+        const int left =
+            content.left() + QFontMetrics(font).horizontalAdvance(text) + suffixWidth + kGlyphGap;
+        paintGlyph(
+            painter,
+            QRectF(left, content.center().y() - kGlyphSize / 2.0 + 1, kGlyphSize, kGlyphSize),
+            severityGlyph(record.findingSeverity));
     }
 }
 
@@ -90,7 +103,7 @@ void paintAddress(QPainter& painter, const QRect& content, Record record) {
     const auto colon = address.lastIndexOf(QLatin1Char(':'));
     const QFont font = fontForRole(FontRole::Body);
     const QColor host = bodyTextColor(record);
-    if (colon < 0) {
+    if (colon < 0 || QFontMetrics(font).horizontalAdvance(address) > content.width()) {
         paintRuns(painter, content, {{address, host, font}});
         return;
     }
@@ -110,41 +123,25 @@ bool isStale(const QModelIndex& index) {
 }
 
 /// Paints the most recent samples at equal distances, scaled from 0 to `scale` milliseconds.
-void paintSparkline(QPainter& painter, const QRectF& rect, Record record, double scale) {
+void paintSparkline(QPainter& painter, const QRect& content, Record record, double scale) {
+    const QRectF rect(content.left(), content.center().y() - kSparkHeight / 2.0,
+                      std::min(content.width() - kGlyphGap, scaled(kSparkWidth)), kSparkHeight);
     TimeSeries series{.color = record.state() == MemberState::Suspect ? &Theme::suspectOutline
                                                                       : &Theme::series6};
-    const std::size_t count = record.rtt.size();
-    for (std::size_t i = count - std::min(count, kSparkSamples); i < count; ++i) {
-        const std::optional<base::Duration> rtt = record.rtt[i].rtt;
+    const std::span<const RttSample> samples = trendSamples(record);
+    const std::size_t count = samples.size();
+    if (count < 2) {
+        return;
+    }
+    for (std::size_t i = 0; i < count; ++i) {
+        const std::optional<base::Duration> rtt = samples[i].rtt;
         series.points.push_back({-static_cast<double>(count - i),
                                  rtt ? std::optional(base::toMilliseconds(*rtt)) : std::nullopt});
     }
     // A short history also fills the width.
-    const double span = std::max(2.0, static_cast<double>(series.points.size()));
+    const auto span = static_cast<double>(count);
     paintSeries(painter, series, {-span, -1, rect.left(), rect.right()},
                 {0, scale, rect.bottom(), rect.top()}, /*lineWidth=*/1);
-}
-
-void paintRtt(QPainter& painter, const QRect& content, Record record, const QString& text,
-              double scale) {
-    const auto blank = text.lastIndexOf(QLatin1Char(' '));
-    if (!displayedRtt(record) || blank < 0) {
-        paintRunsRightAligned(painter, content,
-                              {{text, theme().text2, fontForRole(FontRole::Body)}});
-        return;
-    }
-    const int sparkLeft = content.right() - scaled(kNumberWidth) - kSparkWidth;
-    // A long number takes space from the sparkline.
-    const int numberLeft =
-        content.right() - QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(text);
-    const QRectF spark(sparkLeft, content.center().y() - kSparkHeight / 2.0,
-                       std::min(kSparkWidth, numberLeft - kGlyphGap - sparkLeft), kSparkHeight);
-    if (spark.left() >= content.left() && spark.isValid()) {
-        paintSparkline(painter, spark, record, scale);
-    }
-    paintRunsRightAligned(painter, content,
-                          {{text.left(blank), theme().text, fontForRole(FontRole::Body)},
-                           {text.mid(blank), theme().text3, fontForRole(FontRole::Tiny)}});
 }
 
 void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& index,
@@ -216,133 +213,18 @@ void paintSuspectedBy(QPainter& painter, const QRect& content, Record record) {
     paintRuns(painter, content, runs);
 }
 
-int chipWidth(const QString& key, const QString& value) {
-    const QFontMetrics metrics(fontForRole(FontRole::Tiny));
-    return metrics.horizontalAdvance(key + value) + 2 * kChipPadding;
-}
-
-int tagOverflowWidth() {
-    return QFontMetrics(fontForRole(FontRole::Tiny)).horizontalAdvance(QStringLiteral("+99"));
-}
-
-void paintChip(QPainter& painter, const QRect& chip, const QString& key, const QString& value) {
-    painter.setPen(QPen(theme().borderStrong, 0));
-    painter.setBrush(theme().surface);
+void paintException(QPainter& painter, const QRect& content, const QString& text) {
+    const QFont font = fontForRole(FontRole::Heading);
+    QRect chip = content;
+    chip.setWidth(std::min(content.width(), QFontMetrics(font).horizontalAdvance(text)));
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.drawRoundedRect(QRectF(chip).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
-    painter.setRenderHint(QPainter::Antialiasing, false);
-    paintRuns(painter, chip.adjusted(kChipPadding, 0, -kChipPadding + 2, 0),
-              {{key, theme().text2, fontForRole(FontRole::Tiny)},
-               {value, theme().text, fontForRole(FontRole::Tiny)}});
-}
-
-struct TagChip {
-    QString key;
-    QString value;
-};
-
-TagChip toTagChip(const app_protocols::Tags::value_type& tag) {
-    return {TextFormat::escapeForDisplay(tag.first) + QLatin1Char(' '),
-            TextFormat::escapeForDisplay(tag.second)};
-}
-
-/// Returns true for a value such as a UUID, which would displace all other tags.
-bool isLongTagValue(const std::string& value) {
-    constexpr std::size_t kMinLength = 28;
-    return value.size() >= kMinLength;
-}
-
-/// Returns the width that shows all tags with their keys.
-int measureTagChips(const app_protocols::Tags& tags) {
-    int width = 0;
-    for (const auto& tag : tags) {
-        const TagChip chip = toTagChip(tag);
-        width += chipWidth(chip.key, chip.value) + kChipGap;
-    }
-    return width;
-}
-
-/// Returns the chips of a node, with the `common` and then the long tags last.
-std::vector<TagChip> makeTagChips(Record record, const app_protocols::Tags& common) {
-    std::vector<TagChip> chips;
-    std::vector<TagChip> commonChips;
-    std::vector<TagChip> longChips;
-    for (const auto& tag : record.tags) {
-        const TagChip chip = toTagChip(tag);
-        if (isLongTagValue(tag.second)) {
-            longChips.push_back(chip);
-        } else if (containsTag(common, tag)) {
-            commonChips.push_back(chip);
-        } else {
-            chips.push_back(chip);
-        }
-    }
-    chips.insert(chips.end(), commonChips.begin(), commonChips.end());
-    chips.insert(chips.end(), longChips.begin(), longChips.end());
-    return chips;
-}
-
-/// Paints the tag chips that fit, followed by the count of the rest. If the first chip does not
-/// fit, only its value is shown.
-void paintTags(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common) {
-    int left = content.left();
-    std::size_t paintedCount = 0;
-    for (TagChip& chip : makeTagChips(record, common)) {
-        const bool isLast = paintedCount + 1 == record.tags.size();
-        const int overflowWidth = isLast ? 0 : tagOverflowWidth();
-        const auto fits = [&] {
-            return left + chipWidth(chip.key, chip.value) + overflowWidth <= content.right();
-        };
-        if (paintedCount == 0 && !fits()) {
-            chip.key.clear();
-        }
-        if (!fits()) {
-            // A later tag would appear below another tag of the other rows.
-            break;
-        }
-        const int width = chipWidth(chip.key, chip.value);
-        paintChip(painter,
-                  QRect(left, content.center().y() - scaled(kChipHeight) / 2 + 1, width,
-                        scaled(kChipHeight)),
-                  chip.key, chip.value);
-        left += width + kChipGap;
-        ++paintedCount;
-    }
-    if (paintedCount < record.tags.size()) {
-        paintRuns(painter, content.adjusted(left - content.left(), 0, 0, 0),
-                  {{QStringLiteral("+%1").arg(record.tags.size() - paintedCount), theme().text2,
-                    fontForRole(FontRole::Tiny)}});
-    }
-}
-
-void paintMeta(QPainter& painter, const QRect& content, Record record,
-               const app_protocols::Tags& common) {
-    if (!record.tags.empty()) {
-        paintTags(painter, content, record, common);
-        return;
-    }
-    paintRuns(painter, content, {{tagsText(record), theme().text2, fontForRole(FontRole::Small)}});
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme().warningTint);
+    painter.drawRoundedRect(chip.adjusted(-kChipPadding, 3, kChipPadding, -2), 4, 4);
+    paintRuns(painter, content, {{text, theme().text, font}});
 }
 
 }  // namespace
-
-void NodeDelegate::updateCommonTags(const NodeTableModel& model) {
-    std::optional<app_protocols::Tags> common;
-    const int step = model.rowCount() / kTagSampleRows + 1;
-    for (int row = 0; row < model.rowCount(); row += step) {
-        Record record = *recordOfCell(model.index(row, 0));
-        if (record.isLocal || record.tags.empty()) {
-            continue;
-        }
-        if (!common) {
-            common = record.tags;
-        }
-        std::erase_if(*common,
-                      [&record](const auto& tag) { return !containsTag(record.tags, tag); });
-    }
-    m_commonTags = common.value_or(app_protocols::Tags());
-}
 
 bool NodeDelegate::isRecentlyChanged(const QModelIndex& index) const {
     return index.data(NodeTableModel::HighlightRole).toBool();
@@ -359,7 +241,8 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
     painter.setOpacity(stale ? kStaleRowOpacity : 1);
     switch (index.column()) {
         case NodeTableModel::StateColumn:
-            paintState(painter, content, *record, index.data(Qt::DisplayRole).toString(), stale);
+            paintState(painter, content.adjusted(kStateIndent, 0, kStateIndent, 0), *record,
+                       index.data(Qt::DisplayRole).toString(), stale);
             return;
         case NodeTableModel::Name:
             paintName(painter, content, *record);
@@ -368,8 +251,11 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
             paintAddress(painter, content, *record);
             return;
         case NodeTableModel::Rtt:
-            paintRtt(painter, content, *record, index.data(Qt::DisplayRole).toString(),
-                     sparklineScale(index));
+            paintNumber(painter, content, index,
+                        displayedRtt(*record) ? theme().text : theme().text3);
+            return;
+        case NodeTableModel::RttTrend:
+            paintSparkline(painter, content, *record, sparklineScale(index));
             return;
         case NodeTableModel::Loss:
             paintNumber(painter, content, index, lossColor(*record));
@@ -384,35 +270,46 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
             paintNumber(painter, content, index,
                         record->status.flapCount() > 0 ? theme().suspectText : theme().text3);
             return;
-        case NodeTableModel::Tags:
-            paintMeta(painter, content, *record, m_commonTags);
-            return;
         default:
             if (index.column() < NodeTableModel::ColumnCount &&
                 nodeColumn(index.column()).isNumber) {
                 paintNumber(painter, content, index, theme().text2);
+            } else if (index.data(NodeTableModel::ExceptionRole).toBool()) {
+                paintException(painter, content, index.data().toString());
             } else {
-                RowDelegate::paintContent(painter, content, index);
+                paintRuns(painter, content,
+                          {{index.data().toString(), bodyTextColor(*record),
+                            fontForRole(FontRole::Body)}});
             }
             return;
     }
 }
 
 QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-    QSize size = RowDelegate::sizeHint(option, index);
-    if (index.column() == NodeTableModel::Name) {
-        size = textCellSize(index.data().toString(), fontForRole(FontRole::BodyStrong));
+    // The widths include what a fault adds, so that the columns stay in place.
+    const QSize glyph(kGlyphSize + kGlyphGap, 0);
+    const auto sizeForAtLeast = [&](const QString& text) {
+        return RowDelegate::sizeHint(option, index)
+            .expandedTo(textCellSize(text, fontForRole(FontRole::Body)));
+    };
+    switch (index.column()) {
+        case NodeTableModel::StateColumn:
+            return sizeForAtLeast(TextFormat::stateLabel(MemberState::Disputed)) + glyph;
+        case NodeTableModel::Name:
+            return textCellSize(index.data().toString(), fontForRole(FontRole::Heading)) + glyph +
+                   QSize(localSuffixWidth(*recordOfCell(index)), 0);
+        case NodeTableModel::Rtt:
+            return sizeForAtLeast(TextFormat::rtt(base::Duration(std::chrono::milliseconds(88))));
+        case NodeTableModel::RttTrend:
+            return {scaled(kSparkWidth) + 2 * kCellPadding, scaled(kRowHeight)};
+        default:
+            break;
     }
-    if (index.column() == NodeTableModel::Tags && !recordOfCell(index)->tags.empty()) {
-        size.setWidth(measureTagChips(recordOfCell(index)->tags) + 2 * kCellPadding);
-    }
-    // A name can get a mark at any time.
-    if (index.column() == NodeTableModel::StateColumn || index.column() == NodeTableModel::Name) {
-        size.rwidth() += kGlyphSize + kGlyphGap;
-    }
-    if (index.column() == NodeTableModel::Rtt) {
-        size.setWidth(
-            std::max(size.width(), kSparkWidth + scaled(kNumberWidth) + 2 * kCellPadding + 1));
+    const bool isException = index.data(NodeTableModel::ExceptionRole).toBool();
+    QSize size = textCellSize(index.data().toString(),
+                              fontForRole(isException ? FontRole::Heading : FontRole::Body));
+    if (index.column() >= NodeTableModel::ColumnCount) {
+        size.setWidth(std::min(size.width(), scaled(kMaxTagColumnWidth)));
     }
     return size;
 }

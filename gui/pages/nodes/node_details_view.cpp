@@ -1,51 +1,43 @@
 #include "gui/pages/nodes/node_details_view.h"
 
 #include <QAction>
-#include <QKeyEvent>
 #include <QLabel>
-#include <QPushButton>
 #include <QScrollArea>
-#include <QShortcut>
 #include <QToolButton>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/node_history.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/nodes/node_text.h"
 #include "gui/pages/nodes/node_report_view.h"
 #include "gui/widgets/style/state_glyph.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
+#include "gui/widgets/wrapping_label.h"
 
 namespace swimscope::gui {
 
 NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
-    : QFrame(parent), m_model(model) {
+    : InspectorView(parent), m_model(model) {
     setObjectName(QStringLiteral("nodeDetails"));
-    setProperty("panel", QStringLiteral("surface"));
-    m_body = new NodeReportView;
+    auto* content = makeWidget<QWidget>(nullptr, QStringLiteral("nodeDetailsContent"));
     // The details do not scroll horizontally, so no text may widen them.
-    m_body->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    content->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QLayout* header = makeHeader(content);
+    m_body = new NodeReportView(content);
+    makeColumnLayout(content, {header, m_body, Stretch{}},
+                     {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 14});
     connect(m_body, &NodeReportView::observerSelected, this,
             [this](const std::optional<NodeName>& observer) {
                 if (m_node) {
                     Q_EMIT memberViewRequested(NodeName(*m_node), observer);
                 }
             });
-    m_scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), m_body);
+    m_scroll = makeScrollArea(this, QStringLiteral("nodeDetailsScroll"), content);
     enableKeyboardScrolling(*m_scroll);
     m_scroll->setAccessibleName(tr("Node details"));
-    setFocusProxy(m_scroll);
-    new QShortcut(
-        Qt::Key_Up, m_scroll, this, [this] { Q_EMIT stepRequested(-1); }, Qt::WidgetShortcut);
-    new QShortcut(
-        Qt::Key_Down, m_scroll, this, [this] { Q_EMIT stepRequested(1); }, Qt::WidgetShortcut);
-    m_pingResult = makeParagraph(this, QStringLiteral("pingResult"));
-    m_pingResult->setContentsMargins(12, 8, 12, 0);
-    m_pingResult->hide();
-    m_empty = makeParagraph(this, QStringLiteral("nodeDetailsEmpty"), FontRole::Body, "secondary");
-    m_empty->setContentsMargins(12, 12, 12, 12);
-    m_empty->setText(tr("Select a node to see its details."));
-    makeColumnLayout(this, {makeHeader(), m_pingResult, m_empty, {m_scroll, 1}});
+    forwardFocusTo(*m_scroll);
+    makeColumnLayout(this, {m_scroll});
+    onWidgetEvents(*this, {QEvent::Show}, [this] { tick(m_model.referenceTime()); });
     connect(&model, &NodeTableModel::nodeChanged, this, [this](const NodeName& name) {
         if (name == m_node) {
             tick(m_model.referenceTime());
@@ -55,25 +47,39 @@ NodeDetailsView::NodeDetailsView(const NodeTableModel& model, QWidget* parent)
     tick(m_model.referenceTime());
 }
 
-QWidget* NodeDetailsView::makeHeader() {
-    constexpr int kDetailsHeaderHeight = 41;
-    QFrame* bar = makePanel(this, QStringLiteral("nodeDetailsHeader"), "bar");
-    setScaledHeight(*bar, kDetailsHeaderHeight);
-    QPushButton* back = makeButton(bar, QStringLiteral("nodeDetailsBack"), "link");
-    back->setText(tr("‹ Nodes"));
-    back->setToolTip(tr("Show the node table (Esc)"));
-    back->setAccessibleName(back->toolTip());
-    connect(back, &QPushButton::clicked, this, &NodeDetailsView::closeRequested);
-    m_glyph = new GlyphLabel(Glyph::Unknown, 14, bar);
-    m_name = makeLabel(bar, QStringLiteral("nodeName"), FontRole::Heading);
-    m_name->setMinimumWidth(1);
-    m_localSummary = makeLabel(bar, QStringLiteral("localSummary"), FontRole::Small, "secondary");
-    m_localSummary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_ping = makeToolButton(bar, QStringLiteral("pingButton"), Qt::ToolButtonTextOnly);
-    m_message = makeToolButton(bar, QStringLiteral("messageButton"), Qt::ToolButtonTextOnly);
-    m_header = makeRowLayout(bar, {back, m_glyph, m_name, {m_localSummary, 1}, m_ping, m_message},
-                             {.margins = {10, 0, 12, 0}, .spacing = 8});
-    return bar;
+QLayout* NodeDetailsView::makeHeader(QWidget* parent) {
+    m_name = new WrappingLabel(parent, QStringLiteral("nodeName"), FontRole::Title);
+    m_glyph = new GlyphLabel(Glyph::Unknown, 14, parent);
+    m_summary = makeParagraph(parent, QStringLiteral("nodeSummary"), FontRole::Body, "secondary");
+    m_buttons = makeWidget<QWidget>(parent, QStringLiteral("nodeButtons"));
+    m_message = makeToolButton(m_buttons, QStringLiteral("messageButton"), Qt::ToolButtonTextOnly);
+    m_ping = makeToolButton(m_buttons, QStringLiteral("pingButton"), Qt::ToolButtonTextOnly);
+    makeRowLayout(m_buttons, {m_message, m_ping, Stretch{}},
+                  {.margins = {0, 8, 0, 2}, .spacing = 8});
+    m_pingResult = new WrappingLabel(parent, QStringLiteral("pingResult"));
+    m_pingResult->hide();
+    QLayout* state = makeRowLayout(nullptr, {m_glyph, {m_summary, 1}}, {.spacing = 6});
+    return makeColumnLayout(nullptr, {m_name, state, m_buttons, m_pingResult}, {.spacing = 4});
+}
+
+QString NodeDetailsView::describeState(const NodeRecord& record) const {
+    QString state = stateText(record);
+    if (const auto lostSince = m_model.connectionLostSince()) {
+        return tr("%1 as of %2 (connection lost)").arg(state, TextFormat::shortTime(*lostSince));
+    }
+    if (record.isLocal) {
+        return tr("%1, local node").arg(state);
+    }
+    if (record.observerCount() == 0 || record.state() == MemberState::Disputed) {
+        return state;
+    }
+    if (record.reapedAt) {
+        return tr("%1, no longer listed by any node").arg(state);
+    }
+    return tr("%1, %2 of %3 nodes agree")
+        .arg(state)
+        .arg(record.agreeingCount())
+        .arg(record.observerCount());
 }
 
 LocalNodeSection& NodeDetailsView::localNode() const {
@@ -83,14 +89,6 @@ LocalNodeSection& NodeDetailsView::localNode() const {
 void NodeDetailsView::setActions(QAction& ping, QAction& message) {
     bindButton(*m_ping, ping);
     bindButton(*m_message, message);
-}
-
-void NodeDetailsView::keyPressEvent(QKeyEvent* event) {
-    if (event->matches(QKeySequence::Cancel)) {
-        Q_EMIT closeRequested();
-    } else {
-        QFrame::keyPressEvent(event);
-    }
 }
 
 void NodeDetailsView::setHistory(HistoryModel& history) {
@@ -130,24 +128,20 @@ void NodeDetailsView::tick(base::WallTime now) {
     m_now = now;
     const NodeRecord* record = m_model.record(m_node);
     m_body->setVisible(record != nullptr);
-    // A scroll area also reserves space for a hidden widget.
-    m_scroll->setVerticalScrollBarPolicy(record != nullptr ? Qt::ScrollBarAsNeeded
-                                                           : Qt::ScrollBarAlwaysOff);
-    m_empty->setVisible(record == nullptr);
     m_name->setText(escapeOrEmpty(m_node));
-    m_name->setToolTip(TextFormat::toolTip(m_name->text()));
     m_glyph->setVisible(record != nullptr);
-    for (QToolButton* button : {m_ping, m_message}) {
-        button->setVisible(record != nullptr && !record->isLocal && record->isMeasured);
+    m_buttons->setVisible(record != nullptr && !record->isLocal &&
+                          m_model.capabilities().acceptsCommands());
+    if (record == nullptr) {
+        m_summary->setText(m_node ? tr("The node is not listed at this time.") : QString());
+        return;
     }
-    if (record != nullptr) {
-        m_body->showNode(m_model, *record,
-                         m_history ? NodeHistory::ofFocusedNode(*m_history, *record) : std::nullopt,
-                         now);
-        m_glyph->setGlyph(severityGlyph(record->state()));
-        m_glyph->setAccessibleName(TextFormat::stateLabel(record->state()));
-    }
-    m_localSummary->setText(record != nullptr && record->isLocal ? m_body->summary() : QString());
+    m_summary->setText(describeState(*record));
+    m_glyph->setGlyph(severityGlyph(record->state()));
+    m_glyph->setAccessibleName(TextFormat::stateLabel(record->state()));
+    m_body->showNode(m_model, *record,
+                     m_history ? NodeHistory::ofFocusedNode(*m_history, *record) : std::nullopt,
+                     now);
 }
 
 }  // namespace swimscope::gui

@@ -1,13 +1,12 @@
 #pragma once
 
-#include <QFrame>
 #include <QLabel>
 #include <optional>
 
 #include "engine/base/time.h"
 #include "gui/models/common/node_name.h"
+#include "gui/pages/inspector/inspector_view.h"
 
-class QBoxLayout;
 class QScrollArea;
 class QToolButton;
 
@@ -18,9 +17,10 @@ class HistoryModel;
 class LocalNodeSection;
 class NodeReportView;
 class NodeTableModel;
+struct NodeRecord;
 
 /// The report on the selected node, below a header with the buttons that act on that node.
-class NodeDetailsView final : public QFrame {
+class NodeDetailsView final : public InspectorView {
     Q_OBJECT
 
 public:
@@ -31,7 +31,6 @@ public:
     void setNode(const std::optional<NodeName>& name);
     std::optional<NodeName> node() const { return m_node; }
     LocalNodeSection& localNode() const;
-    QBoxLayout& header() const { return *m_header; }
     /// Binds the buttons, which are hidden for the local node.
     void setActions(QAction& ping, QAction& message);
     /// Shows `text` below the Ping button until another node is selected.
@@ -40,18 +39,13 @@ public:
     void tick(base::WallTime now);
 
 Q_SIGNALS:
-    void closeRequested();
-    /// Emitted to select the node that is `rows` below this one in the table.
-    void stepRequested(int rows);
-    /// Emitted to show the state that `observer` reports for `node` on the Member views page. An
+    /// Emitted to show the state that `observer` reports for `node` on the Compare tab. An
     /// unset `observer` means any observer.
     void memberViewRequested(const NodeName& node, const std::optional<NodeName>& observer);
 
-protected:
-    void keyPressEvent(QKeyEvent* event) override;
-
 private:
-    QWidget* makeHeader();
+    QLayout* makeHeader(QWidget* parent);
+    QString describeState(const NodeRecord& record) const;
 
     const NodeTableModel& m_model;
     HistoryModel* m_history = nullptr;
@@ -59,12 +53,11 @@ private:
     base::WallTime m_now{};
 
     NodeReportView* m_body;
-    QLabel* m_empty;
     QScrollArea* m_scroll;
-    QBoxLayout* m_header;
+    QWidget* m_buttons;
     GlyphLabel* m_glyph;
     QLabel* m_name;
-    QLabel* m_localSummary;
+    QLabel* m_summary;
     QLabel* m_pingResult;
     QToolButton* m_ping;
     QToolButton* m_message;

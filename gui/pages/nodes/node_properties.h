@@ -8,29 +8,25 @@ class QLabel;
 
 namespace swimscope::gui {
 
-/// Section of the node details that shows the node's suspecters, metadata, undecoded application
-/// state and protocol versions. Empty entries are hidden.
+class PropertyGrid;
+struct TagStatistics;
+
+/// Section of the node details that shows the node's metadata and other properties.
 class NodeProperties final : public QWidget {
     Q_OBJECT
 
 public:
     explicit NodeProperties(QWidget* parent = nullptr);
-    void showRecord(const NodeRecord& record);
+    void showRecord(const NodeRecord& record, const TagStatistics& statistics);
 
 private:
-    struct Section {
-        QLabel* title = nullptr;
-        QLabel* value = nullptr;
-    };
-    Section makeSection(const QString& name);
-    void showMetadata(const NodeRecord& record);
+    void showMetadata(const NodeRecord& record, const TagStatistics& statistics);
 
-    Section m_suspectedBy;
-    Section m_pod;
-    Section m_meta;
-    Section m_ack;
-    Section m_undecoded;
-    Section m_versions;
+    QLabel* m_metaTitle;
+    /// Shows metadata that has no fields.
+    QLabel* m_rawMeta;
+    PropertyGrid* m_tags;
+    PropertyGrid* m_properties;
 };
 
 }  // namespace swimscope::gui

@@ -26,9 +26,6 @@ class NodeReportView final : public QWidget {
 public:
     explicit NodeReportView(QWidget* parent = nullptr);
     LocalNodeSection& localNode() const { return *m_localNode; }
-    /// Returns the line with the node's address and state. The report on the local node omits the
-    /// line, so that the broadcast queue fits.
-    QString summary() const;
     /// Shows a record of `model`. The charts prefer the `recorded` history.
     void showNode(const NodeTableModel& model, const NodeRecord& record,
                   const std::optional<NodeHistory>& recorded, base::WallTime now);
@@ -38,11 +35,10 @@ Q_SIGNALS:
     void observerSelected(const std::optional<NodeName>& observer);
 
 private:
-    QWidget* makeHeader();
+    QWidget* makeStatusBanner();
     QWidget* makeHistorySection();
-    void showStatusBanner(const NodeRecord& record, base::WallTime now);
+    void showStatusBanner(const NodeRecord& record, const QString& text);
 
-    QLabel* m_summary;
     QLabel* m_statusText;
     LocalNodeSection* m_localNode;
     RoundTripSection* m_roundTrip;

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
@@ -20,14 +21,19 @@ QString bold(const QString& text) {
 }
 
 /// `total` includes the nodes whose names are not known.
-QString formatSuspecters(const NodeNames& knownNames, qsizetype total) {
-    const QStringList names = escapeAll(knownNames.mid(0, kMaxSuspectersNamed));
+QString formatSuspecters(const NodeNames& knownNames, qsizetype total,
+                         const diagnosis::ClusterStatus* status) {
+    QStringList names;
+    for (const NodeName& name : knownNames.mid(0, kMaxSuspectersNamed)) {
+        names << labelNode(name, status);
+    }
     const auto more = static_cast<int>(total - names.size());
     const QString all = TextFormat::joinList(names);
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
 
-QString describeSuspectNode(const NodeRecord& record, base::WallTime now) {
+QString describeSuspectNode(const NodeRecord& record, base::WallTime now,
+                            const diagnosis::ClusterStatus* status) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
                             .arg(TextFormat::age(timeBetween(record.since, now),
                                                  record.status.isStartTimeEstimated())));
@@ -38,7 +44,8 @@ QString describeSuspectNode(const NodeRecord& record, base::WallTime now) {
                 QLatin1Char(' ');
     }
     if (!record.suspectedBy.empty()) {
-        const QString names = formatSuspecters(record.suspecterNames(), record.suspecterCount);
+        const QString names =
+            formatSuspecters(record.suspecterNames(), record.suspecterCount, status);
         text += NodeStatusText::tr("Suspected by %1.").arg(names).toHtmlEscaped();
     }
     return text;
@@ -64,7 +71,7 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
                .arg(TextFormat::stateLabel(toMemberState(toNodeState(record.verdict().verdict))));
 }
 
-QString describeDeadNode(const NodeRecord& record) {
+QString describeDeadNode(const NodeRecord& record, const diagnosis::ClusterStatus* status) {
     QString since =
         bold(NodeStatusText::tr("Dead since %1.")
                  .arg(TextFormat::startTime(record.since, record.status.isStartTimeEstimated())));
@@ -77,7 +84,7 @@ QString describeDeadNode(const NodeRecord& record) {
     if (declaredBy.isEmpty()) {
         return since;
     }
-    const QString names = formatSuspecters(declaredBy, declaredBy.size());
+    const QString names = formatSuspecters(declaredBy, declaredBy.size(), status);
     return since + NodeStatusText::tr("Declared dead by %1.").arg(names).toHtmlEscaped();
 }
 
@@ -103,12 +110,13 @@ QString describeCapturedState(const NodeRecord& record) {
         .arg(TextFormat::stateLabel(record.state()), TextFormat::timeOfDay(record.since));
 }
 
-QString describeState(const NodeRecord& record, base::WallTime now) {
+QString describeState(const NodeRecord& record, base::WallTime now,
+                      const diagnosis::ClusterStatus* status) {
     switch (record.state()) {
         case MemberState::Suspect:
-            return describeSuspectNode(record, now);
+            return describeSuspectNode(record, now, status);
         case MemberState::Dead:
-            return describeDeadNode(record);
+            return describeDeadNode(record, status);
         case MemberState::Left:
             return describeLeftNode(record, now);
         case MemberState::Disputed:
@@ -130,11 +138,12 @@ QString describeState(const NodeRecord& record, base::WallTime now) {
 
 }  // namespace
 
-QString nodeStatusText(const NodeRecord& record, base::WallTime now) {
+QString nodeStatusText(const NodeRecord& record, base::WallTime now,
+                       const diagnosis::ClusterStatus* status) {
     if (!record.isMeasured) {
         return describeCapturedState(record);
     }
-    QString text = describeState(record, now);
+    QString text = describeState(record, now, status);
     if (record.successor) {
         text =
             text.trimmed() + QLatin1Char(' ') +

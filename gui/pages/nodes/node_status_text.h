@@ -3,12 +3,14 @@
 #include <QString>
 
 #include "engine/base/time.h"
+#include "engine/diagnosis/cluster_status.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {
 
 /// Returns one or two sentences of rich text about an unhealthy node, or an empty string for a
-/// healthy one.
-QString nodeStatusText(const NodeRecord& record, base::WallTime now);
+/// healthy one. `status` provides the addresses for labelNode().
+QString nodeStatusText(const NodeRecord& record, base::WallTime now,
+                       const diagnosis::ClusterStatus* status = nullptr);
 
 }  // namespace swimscope::gui

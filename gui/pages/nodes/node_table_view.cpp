@@ -4,6 +4,8 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QScopedValueRollback>
+#include <algorithm>
+#include <numeric>
 
 #include "gui/models/nodes/node_columns.h"
 #include "gui/pages/nodes/node_delegate.h"
@@ -18,11 +20,10 @@ constexpr std::chrono::seconds kUnfreezeDelay{4};
 /// Interval of the highlight timer. A changed value stays highlighted for between one and two
 /// intervals.
 constexpr std::chrono::milliseconds kHighlightInterval{1500};
-/// Limits of the menu of tag columns: the number of keys, and the width of a key in pixels.
-constexpr int kMaxOfferedTags = 100;
-constexpr int kMaxTagMenuWidth = 320;
-/// Key of the tag columns in columnStates(). All column layouts share the tag columns.
-constexpr QLatin1String kTagColumnsKey("tags");
+/// Maximum width of a title in the column menu, in pixels.
+constexpr int kMaxColumnMenuWidth = 320;
+/// Number of columns after the RTT trend that a narrow table keeps in preference to the trend.
+constexpr qsizetype kColumnsPreferredToTrend = 3;
 
 }  // namespace
 
@@ -60,115 +61,140 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     m_fitter = new ColumnFitter(*this, [](int column) {
         return column < NodeTableModel::ColumnCount && nodeColumn(column).isFreeText;
     });
-    using enum NodeTableModel::Column;
-    m_fitter->setLowPriorityColumn(Tags);
-    m_fitter->setOptionalColumns({Incarnation, Flaps, LastSeen, TimeInState, Loss, Segment,
-                                  SuspectedBy, Agreement, Pod, Address, Build, Datacenter});
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
-    resetColumns();
+    arrangeColumns();
+    trackHeaderChanges();
     connect(model, &NodeTableModel::highlightsAdded, this, [this] {
         if (!m_highlightTimer.isActive()) {
             m_highlightTimer.start();
         }
     });
-    connect(model, &NodeTableModel::countsChanged, this, &NodeTableView::updateAppSpecificColumns);
-    const auto updateTagOrder = [this] {
-        static_cast<NodeDelegate*>(itemDelegate())->updateCommonTags(*m_model);
-        viewport()->update();
-    };
-    connect(model, &NodeTableModel::countsChanged, this, updateTagOrder);
-    connect(model, &NodeTableModel::highlightsAdded, this, updateTagOrder);
+    connect(model, &NodeTableModel::columnsChanged, this, &NodeTableView::arrangeColumns);
 }
 
-bool NodeTableView::isColumnOffered(int column) const {
-    return m_model->capabilities().hasMeasurements || !nodeColumn(column).isMeasured;
+void NodeTableView::trackHeaderChanges() {
+    const QHeaderView* header = horizontalHeader();
+    connect(header, &QHeaderView::sectionMoved, this, [this, header] {
+        if (m_isArranging) {
+            return;
+        }
+        m_choices.order.clear();
+        for (int position = 0; position < header->count(); ++position) {
+            m_choices.order << columnId(header->logicalIndex(position));
+        }
+    });
+    connect(header, &QHeaderView::sectionResized, this, [this](int column, int, int width) {
+        if (!m_isArranging && width > 0 && m_fitter->pinnedColumns().contains(column)) {
+            m_choices.widths[columnId(column)] = width;
+        }
+    });
+    connect(header, &QHeaderView::sortIndicatorChanged, this,
+            [this](int column, Qt::SortOrder order) {
+                if (!m_isArranging) {
+                    m_choices.sortColumn = columnId(column);
+                    m_choices.isDescending = order == Qt::DescendingOrder;
+                }
+            });
 }
 
-void NodeTableView::resetColumns() {
-    for (const NodeColumn& spec : nodeColumns()) {
-        const bool lacksData = spec.hasData != nullptr && !m_model->hasColumnData(spec.column);
-        const bool isReplaced = spec.visibility == NodeColumn::HiddenForProducts &&
-                                m_model->hasColumnData(NodeTableModel::Type);
-        const bool isUnwanted = spec.visibility == NodeColumn::Hidden || isReplaced;
-        setColumnHidden(spec.column, isUnwanted || lacksData || !isColumnOffered(spec.column));
+QString NodeTableView::columnId(int column) const {
+    if (column < NodeTableModel::ColumnCount) {
+        return QString::number(column);
     }
-    // The Tags column takes the unused width, so it comes last.
+    return QStringLiteral("tag.") +
+           m_model->tagColumns().value(column - NodeTableModel::ColumnCount);
+}
+
+bool NodeTableView::isShownByDefault(int column) const {
+    if (column < NodeTableModel::ColumnCount) {
+        return nodeColumn(column).visibility == NodeColumn::Shown;
+    }
+    // The tags of Consul and Nomad are internal, apart from those that have their own columns.
+    return !m_model->hasColumnData(NodeTableModel::Type);
+}
+
+void NodeTableView::arrangeColumns() {
+    const QScopedValueRollback arranging(m_isArranging, true);
     QHeaderView& header = *horizontalHeader();
-    header.moveSection(header.visualIndex(NodeTableModel::Tags), header.count() - 1);
-}
-
-QString NodeTableView::ColumnLayoutId::key() const {
-    // The key includes the column count, so that a state saved for different columns is ignored.
-    // Release 0.4.0 stored a layout per mode. The prefix keeps that of its default mode.
-    return QStringLiteral("observe-%1%2%3%4")
-        .arg(NodeTableModel::ColumnCount)
-        .arg(product ? QStringLiteral("-product") : QString(),
-             pods ? QStringLiteral("-pods") : QString(),
-             unmeasured ? QStringLiteral("-capture") : QString());
-}
-
-QString NodeTableView::ColumnLayoutId::pinnedKey() const {
-    return key() + QStringLiteral("-pinned");
-}
-
-void NodeTableView::updateAppSpecificColumns() {
-    const ColumnLayoutId id{m_model->hasColumnData(NodeTableModel::Type),
-                            m_model->hasColumnData(NodeTableModel::Pod),
-                            !m_model->capabilities().hasMeasurements};
-    if (id != m_columnLayoutId) {
-        m_columnStates = columnStates();
-        m_columnLayoutId = id;
-        restoreColumns();
+    QList<int> columns(m_model->columnCount());
+    std::iota(columns.begin(), columns.end(), 0);
+    std::ranges::stable_sort(columns, {}, [this](int column) {
+        const qsizetype position = m_choices.order.indexOf(columnId(column));
+        return position >= 0 ? position : m_choices.order.size();
+    });
+    int sortColumn = NodeTableModel::StateColumn;
+    Qt::SortOrder sortOrder = Qt::AscendingOrder;
+    for (int position = 0; position < columns.size(); ++position) {
+        const int column = columns[position];
+        header.moveSection(header.visualIndex(column), position);
+        if (columnId(column) == m_choices.sortColumn && m_model->hasColumnData(column)) {
+            sortColumn = column;
+            sortOrder = m_choices.isDescending ? Qt::DescendingOrder : Qt::AscendingOrder;
+        }
     }
+    header.setSortIndicator(sortColumn, sortOrder);
+    applyVisibilityAndWidths();
 }
 
-void NodeTableView::restoreColumns() {
+void NodeTableView::applyVisibilityAndWidths() {
     m_fitter->showDroppedColumns();
+    QList<int> optional;
     QSet<int> pinned;
-    for (const QVariant& column : m_columnStates.value(m_columnLayoutId.pinnedKey()).toList()) {
-        pinned << column.toInt();
+    for (int position = 0; position < m_model->columnCount(); ++position) {
+        const int column = horizontalHeader()->logicalIndex(position);
+        const QString id = columnId(column);
+        const bool isShown = m_model->hasColumnData(column) &&
+                             m_choices.visibility.value(id, isShownByDefault(column)).toBool();
+        setColumnHidden(column, !isShown);
+        if (!isShown) {
+            continue;
+        }
+        if (const int width = m_choices.widths.value(id).toInt(); width > 0) {
+            pinned << column;
+            setColumnWidth(column, width);
+        }
+        if (column > NodeTableModel::Rtt && !m_choices.visibility.contains(id)) {
+            optional << column;
+        }
     }
+    // The columns keep their order, but a key that has become more useful is dropped later.
+    std::ranges::stable_sort(optional, {}, [this](int column) {
+        const QString key = m_model->tagColumns().value(column - NodeTableModel::ColumnCount);
+        return m_model->tagStatistics().keys.indexOf(key);
+    });
+    if (const qsizetype trend = optional.indexOf(int{NodeTableModel::RttTrend}); trend >= 0) {
+        optional.move(trend, std::min(kColumnsPreferredToTrend, optional.size() - 1));
+    }
+    std::ranges::reverse(optional);
+    m_fitter->setOptionalColumns(optional);
     m_fitter->setPinnedColumns(pinned);
-    const QByteArray state = m_columnStates.value(m_columnLayoutId.key()).toByteArray();
-    const int sorted = horizontalHeader()->sortIndicatorSection();
-    const Qt::SortOrder order = horizontalHeader()->sortIndicatorOrder();
-    if (state.isEmpty() || !horizontalHeader()->restoreState(state)) {
-        resetColumns();
-        return;
-    }
-    // The state may date from a time with more tag columns.
-    horizontalHeader()->reset();
-    if (sorted != horizontalHeader()->sortIndicatorSection() ||
-        order != horizontalHeader()->sortIndicatorOrder()) {
-        sortByColumn(horizontalHeader()->sortIndicatorSection(),
-                     horizontalHeader()->sortIndicatorOrder());
-    }
+}
+
+void NodeTableView::setColumnShown(int column, bool isShown) {
+    m_choices.visibility[columnId(column)] = isShown;
+    arrangeColumns();
 }
 
 QVariantMap NodeTableView::columnStates() const {
-    m_fitter->showDroppedColumns();
-    QVariantMap states = m_columnStates;
-    states[m_columnLayoutId.key()] = horizontalHeader()->saveState();
-    const QSet<int> pinned = m_fitter->pinnedColumns();
-    states[m_columnLayoutId.pinnedKey()] = QVariantList(pinned.begin(), pinned.end());
-    states[kTagColumnsKey] = m_model->tagColumns();
-    return states;
+    return {{QStringLiteral("visibility"), m_choices.visibility},
+            {QStringLiteral("widths"), m_choices.widths},
+            {QStringLiteral("order"), m_choices.order},
+            {QStringLiteral("sortColumn"), m_choices.sortColumn},
+            {QStringLiteral("descending"), m_choices.isDescending}};
 }
 
 void NodeTableView::setColumnStates(const QVariantMap& states) {
-    m_columnStates = states;
-    for (const QString& key : QStringList(m_model->tagColumns())) {
-        setTagColumnShown(key, false);
-    }
-    for (const QString& key : states.value(kTagColumnsKey).toStringList().mid(0, kMaxOfferedTags)) {
-        setTagColumnShown(key, true);
-    }
-    restoreColumns();
+    m_choices = {states.value(QStringLiteral("visibility")).toMap(),
+                 states.value(QStringLiteral("widths")).toMap(),
+                 states.value(QStringLiteral("order")).toStringList(),
+                 states.value(QStringLiteral("sortColumn")).toString(),
+                 states.value(QStringLiteral("descending")).toBool()};
+    arrangeColumns();
 }
 
 std::optional<NodeName> NodeTableView::selectedNode() const {
-    if (!currentIndex().isValid()) {
+    if (!currentIndex().isValid() || m_isCurrentRowTentative) {
         return std::nullopt;
     }
     return currentIndex().data(NodeTableModel::NodeNameRole).value<NodeName>();
@@ -181,6 +207,7 @@ void NodeTableView::selectNode(const std::optional<NodeName>& name) {
         return;
     }
     const QScopedValueRollback syncing(m_isSyncing, true);
+    m_isCurrentRowTentative = false;
     // Avoid selectRow(), which behaves differently while Ctrl or Shift is pressed.
     selectionModel()->setCurrentIndex(
         m_model->index(row, qMax(0, currentIndex().column())),
@@ -192,10 +219,26 @@ void NodeTableView::selectNode(const std::optional<NodeName>& name) {
 
 void NodeTableView::currentChanged(const QModelIndex& current, const QModelIndex& previous) {
     QTableView::currentChanged(current, previous);
-    if (!m_isSyncing && current.isValid() && current.row() != previous.row()) {
-        const QScopedValueRollback syncing(m_isSyncing, true);
-        Q_EMIT nodeSelected(current.data(NodeTableModel::NodeNameRole).value<NodeName>());
+    if (current.row() != previous.row()) {
+        emitNodeSelected();
     }
+}
+
+void NodeTableView::selectionChanged(const QItemSelection& selected,
+                                     const QItemSelection& deselected) {
+    QTableView::selectionChanged(selected, deselected);
+    if (m_isCurrentRowTentative && selected.contains(currentIndex())) {
+        emitNodeSelected();
+    }
+}
+
+void NodeTableView::emitNodeSelected() {
+    if (m_isSyncing || !currentIndex().isValid()) {
+        return;
+    }
+    const QScopedValueRollback syncing(m_isSyncing, true);
+    m_isCurrentRowTentative = false;
+    Q_EMIT nodeSelected(*selectedNode());
 }
 
 void NodeTableView::dataChanged(const QModelIndex& first, const QModelIndex& last,
@@ -213,16 +256,29 @@ void NodeTableView::focusInEvent(QFocusEvent* event) {
     const bool isTabKey =
         event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     if (currentIndex().isValid() || isTabKey) {
+        if (!currentIndex().isValid()) {
+            m_isCurrentRowTentative = true;
+        }
+        const QScopedValueRollback syncing(m_isSyncing, true);
         QTableView::focusInEvent(event);
         return;
     }
-    // QTableView would make the first row current, and thereby change the target of an action in
-    // the menu that has just closed.
+    // QTableView would mark the first row, although the user is not navigating by keyboard.
     QAbstractScrollArea::focusInEvent(event);  // NOLINT(bugprone-parent-virtual-call)
 }
 
 void NodeTableView::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    const bool isArrow = event->key() == Qt::Key_Down || event->key() == Qt::Key_Up;
+    const bool hasTentativeRow = m_isCurrentRowTentative && currentIndex().isValid();
+    if (hasTentativeRow && (isEnter || isArrow)) {
+        selectionModel()->select(currentIndex(),
+                                 QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        if (isArrow) {
+            return;
+        }
+    }
+    if (isEnter) {
         Q_EMIT detailsRequested(selectedNode());
         event->accept();
     } else {
@@ -234,58 +290,25 @@ void NodeTableView::showColumnMenu(const QPoint& globalPos) {
     QMenu menu(this);
     menu.setObjectName(QStringLiteral("columnMenu"));
     menu.setAccessibleName(tr("Columns"));
-    menu.setToolTipsVisible(true);
-    const int visible = NodeTableModel::ColumnCount - horizontalHeader()->hiddenSectionCount();
-    for (int column = 0; column < NodeTableModel::ColumnCount; ++column) {
-        QAction* action = menu.addAction(model()->headerData(column, Qt::Horizontal).toString());
+    for (int column = 0; column < m_model->columnCount(); ++column) {
+        if (column == NodeTableModel::ColumnCount) {
+            menu.addSeparator();
+        }
+        // The name identifies a row, so it cannot be hidden.
+        if (column == NodeTableModel::Name || !m_model->hasColumnData(column)) {
+            continue;
+        }
+        const QString title = model()->headerData(column, Qt::Horizontal).toString();
+        QAction* action = menu.addAction(elideMiddle(title, font(), kMaxColumnMenuWidth)
+                                             .replace(QLatin1Char('&'), QLatin1String("&&")));
         action->setCheckable(true);
         action->setChecked(!isColumnHidden(column));
-        action->setVisible(isColumnOffered(column));
-        // Do not allow hiding the last visible column. The header would disappear, and this menu
-        // could not be opened again.
-        setDisabledReason(*action, visible > 1 || isColumnHidden(column)
-                                       ? QString()
-                                       : tr("At least one column must be visible"));
         connect(action, &QAction::toggled, this,
-                [this, column](bool checked) { m_fitter->setColumnShown(column, checked); });
-    }
-    addTagColumnMenu(menu);
-    menu.exec(globalPos);
-}
-
-void NodeTableView::addTagColumnMenu(QMenu& menu) {
-    // A column remains in the menu after the last node has lost its tag.
-    QStringList keys =
-        m_model->filterVocabulary().tags.keys().mid(0, kMaxOfferedTags) + m_model->tagColumns();
-    keys.sort();
-    keys.removeDuplicates();
-    if (keys.isEmpty()) {
-        return;
+                [this, column](bool checked) { setColumnShown(column, checked); });
     }
     menu.addSeparator();
-    QMenu* tags = menu.addMenu(tr("Tag columns"));
-    tags->setObjectName(QStringLiteral("tagColumnMenu"));
-    for (const QString& key : std::as_const(keys)) {
-        QAction* action = tags->addAction(fontMetrics()
-                                              .elidedText(key, Qt::ElideMiddle, kMaxTagMenuWidth)
-                                              .replace(QLatin1Char('&'), QLatin1String("&&")));
-        action->setCheckable(true);
-        action->setChecked(m_model->tagColumns().contains(key));
-        connect(action, &QAction::toggled, this,
-                [this, key](bool checked) { setTagColumnShown(key, checked); });
-    }
-}
-
-void NodeTableView::setTagColumnShown(const QString& key, bool shown) {
-    QHeaderView& header = *horizontalHeader();
-    m_model->setTagColumnShown(key, shown);
-    if (shown) {
-        // The Tags column takes the unused width, so it stays to the right of the new column.
-        header.moveSection(header.visualIndex(header.count() - 1),
-                           header.visualIndex(NodeTableModel::Tags));
-    } else if (header.sortIndicatorSection() < 0) {
-        sortByColumn(NodeTableModel::StateColumn, Qt::AscendingOrder);
-    }
+    menu.addAction(tr("Reset columns"), this, [this] { setColumnStates({}); });
+    menu.exec(globalPos);
 }
 
 void NodeTableView::setOrderFrozen(bool frozen) {

@@ -7,14 +7,15 @@
 
 #include "gui/models/common/node_name.h"
 
-class QMenu;
-
 namespace swimscope::gui {
 
 class ColumnFitter;
 class NodeTableModel;
 
 /// Table of the cluster's nodes. It freezes the row order while the pointer moves over it.
+///
+/// State, name, address and RTT are always shown, and other default columns while they fit. The
+/// user's choices override both, and apply to every cluster that has the column.
 class NodeTableView final : public QTableView {
     Q_OBJECT
 
@@ -22,9 +23,11 @@ public:
     explicit NodeTableView(QWidget* parent = nullptr);
     void setNodeModel(NodeTableModel* model);
 
-    /// Returns the visibility, order and widths of the columns, for saving in the settings.
+    /// Returns the user's choices of visibility, order, width and sorting, for the settings.
     QVariantMap columnStates() const;
     void setColumnStates(const QVariantMap& states);
+    /// Shows or hides a column at the user's request.
+    void setColumnShown(int column, bool isShown);
 
     /// Returns the node of the current row, if there is one.
     std::optional<NodeName> selectedNode() const;
@@ -42,40 +45,39 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void leaveEvent(QEvent* event) override;
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
+    void selectionChanged(const QItemSelection& selected,
+                          const QItemSelection& deselected) override;
     void dataChanged(const QModelIndex& first, const QModelIndex& last,
                      const QList<int>& roles) override;
     void focusInEvent(QFocusEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void addTagColumnMenu(QMenu& menu);
-    void setTagColumnShown(const QString& key, bool shown);
     void setOrderFrozen(bool frozen);
-    void resetColumns();
-    bool isColumnOffered(int column) const;
-    /// Switches to or from the extra columns of Consul and Nomad clusters, whose layout is stored
-    /// separately.
-    void updateAppSpecificColumns();
-    void restoreColumns();
+    void emitNodeSelected();
+    /// Returns the key of a column in the settings.
+    QString columnId(int column) const;
+    bool isShownByDefault(int column) const;
+    void trackHeaderChanges();
+    /// Applies the defaults and m_choices to the columns that have data.
+    void arrangeColumns();
+    void applyVisibilityAndWidths();
 
     NodeTableModel* m_model = nullptr;
     ColumnFitter* m_fitter = nullptr;
-    /// Identifies a stored column layout.
-    struct ColumnLayoutId {
-        /// True for a Consul or Nomad cluster.
-        bool product = false;
-        /// True if the name of some node differs from that of its pod.
-        bool pods = false;
-        /// True if the source has no measurements.
-        bool unmeasured = false;
-
-        bool operator==(const ColumnLayoutId&) const = default;
-        QString key() const;
-        /// Returns the settings key of the columns that the user has resized.
-        QString pinnedKey() const;
+    /// Columns are identified by columnId().
+    struct ColumnChoices {
+        QVariantMap visibility;
+        QVariantMap widths;
+        QStringList order;
+        QString sortColumn;
+        bool isDescending = false;
     };
-    ColumnLayoutId m_columnLayoutId;
-    QVariantMap m_columnStates;
+    ColumnChoices m_choices;
+    /// True while header changes come from arrangeColumns() and not from the user.
+    bool m_isArranging = false;
+    /// True if the current row only shows the keyboard focus, and the user has not chosen it.
+    bool m_isCurrentRowTentative = false;
     QTimer m_unfreezeTimer;
     QTimer m_highlightTimer;
     /// True while a change passes between the window and the selection model.

@@ -3,7 +3,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
-#include <QToolButton>
+#include <QSplitter>
 #include <vector>
 
 #include "gui/models/export/node_export.h"
@@ -11,22 +11,14 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-namespace {
-
-/// In pixels at 100% zoom. In a narrower pane, the filter field needs the space of the chips.
-constexpr int kMinWidthForFilterChips = 700;
-
-}  // namespace
-
 NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent), m_model(model) {
     setObjectName(QStringLiteral("nodesView"));
     m_filter = new FilterBar(this);
-    m_filter->setPlaceholder(tr("Filter, e.g. state:suspect"));
+    m_filter->setPlaceholder(tr("Filter"));
     m_filter->setHelp(
         tr("Examples: state:disputed  name~web  tag.role:db  rtt>50  loss>=1  inc>3  flaps>2\n"
            "agree:partial or agree<100 matches nodes whose reported states differ (agreement in "
@@ -34,17 +26,11 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
            "suspectedby:web-1 matches nodes suspected or declared dead by web-1\n"
            "lastseen>10s matches nodes last seen more than 10 s ago (units: ms, s, m, h, d)\n"
            "Operators: space (AND), | (OR), ! (NOT), parentheses for grouping"));
-    m_notAlive = m_filter->addChip(QStringLiteral("chipNotAlive"), QStringLiteral("!state:alive"));
-    m_notAlive->setToolTip(tr("Show only nodes that are not alive"));
-    m_notAlive->setAccessibleName(m_notAlive->toolTip());
-    m_suspects = m_filter->addChip(QStringLiteral("chipSuspect"), QStringLiteral("state:suspect"));
-    m_suspects->setToolTip(tr("Show only suspect nodes"));
-    m_suspects->setAccessibleName(m_suspects->toolTip());
-    m_columns = makeIconButton(this, QStringLiteral("columnsButton"), QStringLiteral("columns"));
-    m_columns->setToolTip(tr("Columns"));
-    m_columns->setAccessibleName(tr("Columns"));
+    m_columns = makeButton(this, QStringLiteral("columnsButton"), "flat");
+    m_columns->setText(tr("Columns"));
     m_filter->addTrailingWidget(m_columns);
-    m_table = new NodeTableView(this);
+    m_views = makeSplitter(this, QStringLiteral("nodeViews"), Qt::Horizontal);
+    m_table = new NodeTableView(m_views);
     m_table->setNodeModel(&model);
 
     m_empty = makeWidget<QWidget>(m_table->viewport(), QStringLiteral("nodesEmpty"));
@@ -57,17 +43,18 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
                   {.margins = {8, 12, 8, 12}, .spacing = 12});
 
     m_details = new NodeDetailsView(model, this);
-    m_details->hide();
-    connect(m_details, &NodeDetailsView::closeRequested, this,
-            [this] { setShowingDetails(false); });
-    makeColumnLayout(this, {m_filter, {m_table, 1}, {m_details, 1}});
+    makeColumnLayout(this, {m_filter, {m_views, 1}});
+    onWidgetEvents(*m_table->viewport(), {QEvent::Resize}, [this] {
+        m_empty->resize(m_table->viewport()->width(), m_empty->sizeHint().height());
+    });
 
     m_filter->setFields([this] { return NodeFilter::fields(m_model.filterVocabulary()); });
     connect(m_filter, &FilterBar::filterChanged, this,
             [this](const QString& text) { m_filter->setError(m_model.setFilter(text)); });
-    connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterBar::escapePressed, this,
+            [this] { m_views->widget(m_table->isHidden() ? 1 : 0)->setFocus(); });
     connect(m_clearFilter, &QPushButton::clicked, this, [this] { m_filter->setText({}); });
-    connect(m_columns, &QToolButton::clicked, this, [this] {
+    connect(m_columns, &QPushButton::clicked, this, [this] {
         m_table->showColumnMenu(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
     connect(&model, &NodeTableModel::countsChanged, this, &NodesPane::refresh);
@@ -77,36 +64,9 @@ NodesPane::NodesPane(NodeTableModel& model, QWidget* parent) : TablePage(parent)
     setTraits({.mainView = m_table, .filterBar = m_filter});
 }
 
-bool NodesPane::isShowingDetails() const {
-    return !m_details->isHidden();
-}
-
-void NodesPane::setShowingDetails(bool isShowing) {
-    if (isShowing == isShowingDetails()) {
-        return;
-    }
-    const bool hadFocus = isAncestorOf(window()->focusWidget());
-    if (hadFocus) {
-        // Qt would pass the focus on as for the Tab key, which can select a node.
-        setFocus();
-    }
-    // Showing both views at once would enlarge the pane.
-    m_details->hide();
-    m_filter->setVisible(!isShowing);
-    m_table->setVisible(!isShowing);
-    m_details->setVisible(isShowing);
-    m_details->tick(m_model.referenceTime());
-    QWidget* view = isShowing ? static_cast<QWidget*>(m_details) : m_table;
-    setTraits({.mainView = view, .filterBar = m_filter});
-    Q_EMIT showingDetailsChanged();
-    if (hadFocus) {
-        view->setFocus();
-    }
-}
-
-void NodesPane::focusFilter() {
-    setShowingDetails(false);
-    TablePage::focusFilter();
+void NodesPane::setTableVisible(bool visible) {
+    m_table->setVisible(visible);
+    m_columns->setVisible(visible);
 }
 
 void NodesPane::setFilter(const QString& text) {
@@ -165,14 +125,8 @@ void NodesPane::refresh() {
     const int total = m_model.totalCount();
     const int visibleCount = m_model.rowCount();
     m_filter->setCountText(visibleCount == total
-                               ? tr("%n node(s)", nullptr, total)
+                               ? QString()
                                : tr("%1 of %n node(s)", nullptr, total).arg(visibleCount));
-    const int suspects = m_model.countByState(MemberState::Suspect);
-    const int notAlive = total - m_model.countByState(MemberState::Alive);
-    m_notAlive->setText(m_model.countByState(MemberState::Disputed) > 0
-                            ? tr("Disputed or not alive (%1)").arg(notAlive)
-                            : tr("Not alive (%1)").arg(notAlive));
-    m_suspects->setText(tr("Suspect (%1)").arg(suspects));
     const QString noNodes = !m_model.capabilities().hasMeasurements
                                 ? tr("No nodes were found in the capture.")
                                 : tr("No nodes yet. Waiting for a response from the cluster.");
@@ -180,14 +134,6 @@ void NodesPane::refresh() {
                                     : tr("0 of %n node(s) match the filter.", nullptr, total));
     m_clearFilter->setVisible(total > 0);
     m_empty->setVisible(visibleCount == 0);
-}
-
-void NodesPane::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    for (QToolButton* chip : {m_notAlive, m_suspects}) {
-        chip->setVisible(width() >= scaled(kMinWidthForFilterChips));
-    }
-    m_empty->setGeometry(0, 0, m_table->viewport()->width(), m_empty->sizeHint().height());
 }
 
 }  // namespace swimscope::gui

@@ -5,7 +5,7 @@
 
 class QLabel;
 class QPushButton;
-class QToolButton;
+class QSplitter;
 
 namespace swimscope::gui {
 
@@ -15,7 +15,7 @@ class NodeTableModel;
 class NodeTableView;
 
 /// The Nodes pane: a filter bar and the node table, with a placeholder message when the table is
-/// empty. The node details open in place of both.
+/// empty.
 class NodesPane final : public TablePage {
     Q_OBJECT
 
@@ -23,9 +23,9 @@ public:
     explicit NodesPane(NodeTableModel& model, QWidget* parent = nullptr);
     NodeTableView& table() { return *m_table; }
     NodeDetailsView& details() { return *m_details; }
-    bool isShowingDetails() const;
-    void setShowingDetails(bool isShowing);
-    void focusFilter() override;
+    /// Returns the area below the filter bar, which the table shares with the map.
+    QSplitter& views() { return *m_views; }
+    void setTableVisible(bool visible);
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.
     void revealNode(const NodeName& name);
@@ -35,12 +35,6 @@ public:
     /// Returns the visible columns of the selected rows, as displayed.
     QString selectedText() const override;
 
-Q_SIGNALS:
-    void showingDetailsChanged();
-
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     void refresh();
 
@@ -48,9 +42,8 @@ private:
     FilterBar* m_filter;
     NodeTableView* m_table;
     NodeDetailsView* m_details;
-    QToolButton* m_notAlive;
-    QToolButton* m_suspects;
-    QToolButton* m_columns;
+    QSplitter* m_views;
+    QPushButton* m_columns;
     QWidget* m_empty;
     QLabel* m_emptyText;
     QPushButton* m_clearFilter;

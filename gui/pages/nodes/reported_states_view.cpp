@@ -26,8 +26,7 @@ constexpr int kReportIndent = 20;
 constexpr int kReportGap = 8;
 constexpr int kMaxVisibleRows = 8;
 
-/// Paints a row: the glyph, the observer's name, the reported state, a remark on its origin, and
-/// its age.
+/// Paints a row: the glyph, the observer's name, a remark or the age, and the reported state.
 class ReportedStateDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -51,32 +50,26 @@ public:
         const QFont body = fontForRole(FontRole::Body);
         const QFont small = fontForRole(FontRole::Small);
         const QRect texts = row.adjusted(kReportIndent, 0, 0, 0);
-        const QString age = index.data(ReportedStateModel::AgeRole).toString();
-        const int ageWidth = QFontMetrics(small).horizontalAdvance(age) + 4;
         const QString stateLabel = index.data(ReportedStateModel::StateTextRole).toString();
-        // A name that exceeds its column may use the space that the state and the age leave.
-        const int spare = texts.width() - ageWidth - kReportGap -
-                          QFontMetrics(body).horizontalAdvance(stateLabel);
-        const int needed =
-            QFontMetrics(body).horizontalAdvance(report->observer.escaped()) + kReportGap + 1;
-        const int name = qMax(texts.width() * 36 / 100, qMin(needed, spare));
-        paintRuns(*painter, QRect(texts.left(), texts.top(), name - kReportGap, texts.height()),
-                  {{elideMiddle(report->observer.escaped(), body, name - kReportGap),
-                    report->isResponding ? theme().text : theme().text3, body}});
-        const int left = texts.left() + name;
-        const int available = texts.right() - ageWidth - left;
-        const QString remark =
-            QStringLiteral("  ") + index.data(ReportedStateModel::RemarkRole).toString();
+        paintRunsRightAligned(
+            *painter, texts,
+            {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body}});
+        const QRect rest =
+            texts.adjusted(0, 0, -QFontMetrics(body).horizontalAdvance(stateLabel) - kReportGap, 0);
+        paintRuns(*painter, rest,
+                  {{report->label, report->isResponding ? theme().text : theme().text3, body}});
+        QString remark = index.data(ReportedStateModel::RemarkRole).toString();
+        if (remark.isEmpty() && report->differsFromMajority) {
+            remark = index.data(ReportedStateModel::AgeRole).toString();
+        }
         // Omit the remark if it does not fit completely; the tooltip shows it in full.
-        const bool fits = QFontMetrics(body).horizontalAdvance(stateLabel) +
-                              QFontMetrics(small).horizontalAdvance(remark) <=
-                          available;
-        paintRuns(
-            *painter, QRect(left, texts.top(), available, texts.height()),
-            {{stateLabel, report->isResponding ? stateColors(state).text : theme().text3, body},
-             {fits ? remark : QString(),
-              report->metadataDiffers ? theme().disputedText : theme().text2, small}});
-        paintRunsRightAligned(*painter, texts, {{age, theme().text3, small}});
+        const int spare =
+            rest.width() - QFontMetrics(body).horizontalAdvance(report->label) - kReportGap;
+        if (QFontMetrics(small).horizontalAdvance(remark) <= spare) {
+            paintRunsRightAligned(
+                *painter, rest,
+                {{remark, report->metadataDiffers ? theme().disputedText : theme().text3, small}});
+        }
         painter->restore();
     }
 
@@ -101,12 +94,13 @@ private:
 
 ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("reportedBy"));
-    m_title = makeLabel(this, QStringLiteral("reportedByTitle"), FontRole::Heading);
+    m_title =
+        makeLabel(this, QStringLiteral("reportedByTitle"), FontRole::SmallStrong, "secondary");
     m_title->setText(tr("Reported state"));
     m_count = makeParagraph(this, QStringLiteral("reportedByCount"), FontRole::Small, "secondary");
     m_all = makeButton(this, QStringLiteral("reportedByAll"), "link");
-    m_all->setText(tr("Member views"));
-    m_all->setAccessibleName(tr("Show this node on the Member views page"));
+    m_all->setText(tr("Compare"));
+    m_all->setAccessibleName(tr("Show this node on the Compare tab"));
     // Let these widgets shrink, because the list does not scroll horizontally.
     m_title->setMinimumWidth(1);
     m_all->setMinimumWidth(1);
@@ -118,7 +112,7 @@ ReportedStatesView::ReportedStatesView(QWidget* parent) : QWidget(parent) {
     m_list->setMouseTracking(true);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setAccessibleName(tr("State reported by each node"));
-    m_list->setToolTip(tr("Click a row to show that entry on the Member views page"));
+    m_list->setToolTip(tr("Click a row to show that entry on the Compare tab"));
     m_list->viewport()->setAutoFillBackground(false);
     m_list->viewport()->setCursor(Qt::PointingHandCursor);
     m_list->installEventFilter(this);
@@ -142,10 +136,9 @@ void ReportedStatesView::setReportedStates(std::vector<ReportedStateRow> reports
 
 void ReportedStatesView::updateCountLabel() {
     const int dissenters = m_model.disagreeingCount();
-    m_count->setText(dissenters > 0 ? tr("%1 of %n node(s) disagree with the majority", nullptr,
-                                         m_model.rowCount())
-                                          .arg(dissenters)
-                                    : tr("All nodes agree"));
+    m_count->setText(tr("%1 of %n node(s) disagree with the majority", nullptr, m_model.rowCount())
+                         .arg(dissenters));
+    m_count->setVisible(dissenters > 0);
 }
 
 void ReportedStatesView::activateRow(const QModelIndex& index) {

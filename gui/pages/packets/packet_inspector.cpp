@@ -1,5 +1,6 @@
 #include "gui/pages/packets/packet_inspector.h"
 
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QTextBlock>
 #include <QTreeWidget>
@@ -17,7 +18,7 @@ namespace {
 enum FieldRole { BytesRole = Qt::UserRole, NoteRole, RangeStartRole, RangeEndRole };
 
 /// Characters in a line of a hex dump with 16 bytes, plus a margin for the scroll bar.
-constexpr int kWideDumpChars = 77;
+constexpr int kWideDumpChars = 79;
 
 QString describeMissingBytes(const capture::Field& field) {
     if (field.isWithheld) {
@@ -105,12 +106,15 @@ PacketInspector::PacketInspector(QWidget* parent) : QSplitter(parent) {
     m_tree->setHeaderHidden(true);
     m_tree->setUniformRowHeights(true);
     m_tree->setIndentation(14);
+    m_hint = makePlaceholderLabel(*m_tree, QStringLiteral("packetHint"));
+    m_hint->setText(tr("Select a packet to inspect its layers and bytes."));
     m_bytes = makeWidget<QPlainTextEdit>(this, QStringLiteral("packetBytes"));
     m_bytes->setAccessibleName(tr("Bytes of the selected part"));
     m_bytes->setReadOnly(true);
     m_bytes->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_bytes->setTabChangesFocus(true);
     m_bytes->setFont(fontForRole(FontRole::Mono));
+    setHandleWidth(0);
     setChildrenCollapsible(false);
     // The sizes act as weights.
     setSizes({4400, 5600});
@@ -121,7 +125,8 @@ PacketInspector::PacketInspector(QWidget* parent) : QSplitter(parent) {
 
 void PacketInspector::setPacket(const capture::Field* root) {
     m_tree->clear();
-    m_tree->setVisible(root != nullptr);
+    m_hint->setVisible(root == nullptr);
+    setEnabled(root != nullptr);
     if (root != nullptr) {
         addFieldItem(*m_tree->invisibleRootItem(), *root);
         m_tree->setCurrentItem(m_tree->topLevelItem(0));
@@ -138,7 +143,6 @@ void PacketInspector::showBytes() {
     }
     if (item == nullptr) {
         m_bytes->clear();
-        m_bytes->setPlaceholderText(tr("Select a packet to inspect its layers and bytes."));
         return;
     }
     const QByteArray bytes = item->data(0, BytesRole).toByteArray();
@@ -147,7 +151,6 @@ void PacketInspector::showBytes() {
         m_bytes->width() >= kWideDumpChars * m_bytes->fontMetrics().horizontalAdvance(u'0');
     m_bytes->setLineWrapMode(bytes.isEmpty() ? QPlainTextEdit::WidgetWidth
                                              : QPlainTextEdit::NoWrap);
-    m_bytes->setPlaceholderText({});
     const int bytesPerLine = isWide ? 16 : 8;
     QStringList sections{formatHexDump(bytes, bytesPerLine), note};
     sections.removeAll(QString());

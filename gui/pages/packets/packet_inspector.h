@@ -4,6 +4,7 @@
 
 #include "engine/capture/packet_description.h"
 
+class QLabel;
 class QPlainTextEdit;
 class QTreeWidget;
 class QTreeWidgetItem;
@@ -23,6 +24,7 @@ public:
 private:
     void showBytes();
 
+    QLabel* m_hint;
     QTreeWidget* m_tree;
     QPlainTextEdit* m_bytes;
 };

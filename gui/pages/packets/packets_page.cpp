@@ -13,6 +13,7 @@
 #include "gui/pages/packets/packet_inspector.h"
 #include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -57,13 +58,14 @@ protected:
             run.color = theme().text;
         } else if (index.column() == PacketLogModel::Summary) {
             run.color = packetColor(logged.summary.kind);
-            if (logged.packet.isMeasurement) {
-                const TextRun label{PacketLogModel::tr("measurement"), theme().text3,
-                                    fontForRole(FontRole::Small)};
+            const TextRun label{PacketLogModel::tr("measurement"), theme().text3,
+                                fontForRole(FontRole::Small)};
+            const int labelWidth = textCellSize(label.text, label.font).width();
+            // In a narrow column, the summary has priority.
+            if (logged.packet.isMeasurement && content.width() > 3 * labelWidth) {
                 paintRunsRightAligned(painter, content, {label});
-                textRect.adjust(0, 0, -textCellSize(label.text, label.font).width(), 0);
+                textRect.adjust(0, 0, -labelWidth, 0);
             }
-            // paintRuns() would elide the middle of the longest word, which is usually the payload.
             run.text =
                 QFontMetrics(run.font).elidedText(run.text, Qt::ElideRight, textRect.width());
         }
@@ -105,13 +107,17 @@ PacketsPage::PacketsPage(PacketLogModel& model, QWidget* parent)
     m_inspector = new PacketInspector(details);
     m_explanation =
         makeParagraph(details, QStringLiteral("packetExplanation"), FontRole::Small, "secondary");
-    QLayout* header = makeRowLayout(
-        nullptr, {{m_counterpart, 0, Qt::AlignLeft}, {m_explanation, 1}}, {.spacing = 12});
-    makeColumnLayout(details, {header, {m_inspector, 1}}, {.margins = {8, 4, 8, 6}, .spacing = 2});
+    // The footer has a constant height, so that a selection never moves the tree.
+    auto* footer = makeWidget<QWidget>(details, QStringLiteral("packetFooter"));
+    setScaledHeight(*footer, 34);
+    makeRowLayout(footer, {{m_counterpart, 0, Qt::AlignLeft}, {m_explanation, 1}},
+                  {.margins = {4, 0, 4, 0}, .spacing = 12});
+    makeColumnLayout(details, {{m_inspector, 1}, footer}, {.margins = {12, 8, 12, 0}});
+    splitter->setHandleWidth(0);
     splitter->setChildrenCollapsible(false);
     splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     // The sizes act as weights.
-    splitter->setSizes({5000, 5000});
+    splitter->setSizes({5800, 4200});
     makeColumnLayout(this, {m_filter, m_scopeBar, {splitter, 1}});
 
     connect(&model, &PacketLogModel::stateChanged, this, &PacketsPage::refresh);
@@ -322,7 +328,8 @@ void PacketsPage::refresh() {
     }
     const bool hasMessage = m_model.messageTime().has_value();
     m_measurements->setChecked(m_model.areMeasurementsShown());
-    const bool canControl = m_model.availability() != PacketLogModel::Availability::Inherent;
+    const bool canControl = m_model.availability() != PacketLogModel::Availability::Inherent &&
+                            m_model.availability() != PacketLogModel::Availability::None;
     m_pause->setVisible(canControl);
     m_measurements->setVisible(!hasMessage && canControl);
     m_showAll->setVisible(hasMessage);

@@ -3,32 +3,43 @@
 #include <QList>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "gui/pages/page.h"
+#include "engine/base/time.h"
+#include "gui/pages/table_page.h"
+#include "gui/pages/timeline/incident_table.h"
 
-class QComboBox;
-class QLabel;
+class QMenu;
 class QPushButton;
+class QSplitter;
 class QStackedLayout;
 class QToolButton;
 
 namespace swimscope::gui {
 
+class FindingCard;
 class HistoryModel;
-class TimelineView;
 
-/// The recorded history of the cluster. A recording opens on this page.
-class TimelinePage final : public Page {
+/// The recorded history of the cluster above its incidents. A recording opens on this page.
+class TimelinePage final : public TablePage {
     Q_OBJECT
 
 public:
-    /// `history` must outlive the page.
-    TimelinePage(HistoryModel& history, QWidget* parent = nullptr);
+    /// The models must outlive the page.
+    TimelinePage(HistoryModel& history, FindingsModel& findings, QWidget* parent = nullptr);
 
     TimelineView& timeline() { return *m_timeline; }
+    IncidentTable& list() { return *m_list; }
+    FindingCard& details() { return *m_card; }
+    /// Selects a finding and its incident, also while the page is hidden. Returns false if the
+    /// finding is not listed.
+    bool selectFinding(const QString& id);
+    void tick(base::WallTime now);
     /// Shows the timeline, or a note that no node has responded yet.
     void setContentVisible(bool visible);
+    ExportTable exportRows(RowScope which) const override;
+    RowContext rowContext() const override;
+    /// Returns the selected incident as plain text, suitable for a ticket.
+    QString selectedText() const override;
     QSize minimumSizeHint() const override { return {320, 200}; }
 
 Q_SIGNALS:
@@ -36,25 +47,31 @@ Q_SIGNALS:
     void reportRequested();
 
 private:
-    QLayout* makeControls();
-    /// Offers the tags of the recorded nodes, and applies the selected arrangement to the timeline.
+    QWidget* makeControls();
+    void connectSelection();
+    /// Divides the height between the lanes and the list, unless the user has done so.
+    void balanceHeights();
+    void showSelectedIncident();
+    /// Returns the tag that groups the lanes, or an empty string.
+    std::string groupTag() const;
+    void fillArrangementMenu(QMenu& menu);
     void updateArrangement();
-    /// Hides the least important controls if the page is too narrow for all of them.
-    void fitControls();
     void updateRangeButtons();
 
     HistoryModel& m_history;
+    FindingsModel& m_findings;
     QStackedLayout* m_layout = nullptr;
-    QLabel* m_title = nullptr;
-    QComboBox* m_groupBy = nullptr;
-    QComboBox* m_sortBy = nullptr;
     QList<QToolButton*> m_rangeButtons;
+    QPushButton* m_arrangement = nullptr;
     QPushButton* m_export = nullptr;
+    QSplitter* m_splitter = nullptr;
     TimelineView* m_timeline = nullptr;
-    /// The tag of each entry of m_groupBy. The first one is empty.
-    std::vector<std::string> m_groupTags;
+    IncidentTable* m_list = nullptr;
+    FindingCard* m_card = nullptr;
     /// Unset until the user selects a tag.
     std::optional<std::string> m_selectedTag;
+    bool m_isSplitterMoved = false;
+    bool m_problemsFirst = true;
 };
 
 }  // namespace swimscope::gui

@@ -5,11 +5,8 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <numeric>
 
-#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/charts/lane_paint.h"
 #include "gui/widgets/charts/time_series.h"
 #include "gui/widgets/style/severity_glyph.h"
@@ -25,8 +22,7 @@ constexpr int kMinTickDistance = 96;
 constexpr int kTimeMarkerReach = 38;
 constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
-constexpr int kBandTitlePadding = 6;
-constexpr int kMinBandTitleWidth = 48;
+constexpr int kBandRadius = 4;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
 
@@ -76,14 +72,11 @@ void paintChangeMark(QPainter& painter, const QPointF& center, diagnosis::Change
     painter.drawPolygon(QPolygonF{{-tip, 0}, {0, -tip}, {tip, 0}, {0, tip}}.translated(center));
 }
 
-/// An active incident is filled with the color of its severity. A resolved one is gray, and only
-/// its outline has that color.
+/// An active incident is filled with the color of its severity. A resolved one has its tint.
 StateColors bandColors(const recording::RecordedIncident& incident) {
     StateColors colors = severityColors(incident.severity);
     if (incident.isResolved()) {
-        colors.outline = colors.fill;
-        colors.fill = theme().leftTint;
-        colors.text = theme().text2;
+        colors.fill = colors.tint;
     } else if (incident.severity == diagnosis::Severity::Critical) {
         colors.text = theme().onAccent;
     } else {
@@ -93,24 +86,18 @@ StateColors bandColors(const recording::RecordedIncident& incident) {
     return colors;
 }
 
-/// Returns the larger free area to the left or right of `box`, which is the area of `band`. Two
-/// bands share the gap between them equally.
-QRectF findSpaceBesideBand(const TimelineScene& scene, const recording::IncidentBand& band,
-                           const QRectF& box) {
-    QRectF before(QPointF(scene.scale.left, box.top()), box.bottomLeft());
-    QRectF after(box.topRight(), QPointF(scene.scale.right, box.bottom()));
-    for (const recording::IncidentBand& other : scene.incidents.bands) {
-        if (other.row == band.row && other.number < band.number) {
-            before.setLeft(std::max(before.left(), std::midpoint(other.right, band.left)));
-        }
-        if (other.row == band.row && other.number != band.number && other.right >= band.right) {
-            after.setRight(std::min(after.right(), std::midpoint(band.right, other.left)));
-        }
-    }
-    return before.width() > after.width() ? before : after;
-}
-
 }  // namespace
+
+void paintBandNumber(QPainter& painter, const QRectF& box, const recording::IncidentBand& band) {
+    const StateColors colors = bandColors(band.incident);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colors.fill);
+    painter.drawRoundedRect(box, kBandRadius, kBandRadius);
+    painter.setPen(colors.text);
+    painter.setFont(fontForRole(FontRole::TinyStrong));
+    painter.drawText(box, Qt::AlignCenter, QString::number(band.number));
+}
 
 void TimelinePainter::paint() {
     paintTimeAxis();
@@ -165,15 +152,10 @@ void TimelinePainter::paintTimeAxis() {
 }
 
 void TimelinePainter::paintIncidents() {
-    const recording::IncidentBands& incidents = m_scene.incidents;
-    const QFont font = fontForRole(FontRole::Small);
-    const QRectF title = gutter(m_scene.incidentsArea.top(), scaled(20));
-    paintText(title, tr("Incidents"), font, theme().text2);
-    const int count = static_cast<int>(incidents.bands.size());
-    if (count == 0) {
-        paintText({QPointF(m_scene.scale.left, title.top()),
-                   QPointF(m_scene.scale.right, title.bottom())},
-                  tr("None in this time range"), font, theme().text3);
+    const int count = static_cast<int>(m_scene.incidents.bands.size());
+    if (count > 0) {
+        paintText(gutter(m_scene.incidentsArea.top(), scaled(20)), tr("Incidents"),
+                  fontForRole(FontRole::Small), theme().text2);
     }
     for (int item = 0; item < count; ++item) {
         paintBand(item);
@@ -184,45 +166,35 @@ void TimelinePainter::paintBand(int item) {
     const recording::IncidentBand& band = *m_scene.band(item);
     const StateColors colors = bandColors(band.incident);
     const QRectF area = m_scene.itemRect(item);
-    const bool isHovered = item == m_highlights.hoveredItem;
-    QColor outline = colors.outline;
-    if (!isHovered) {
-        outline.setAlphaF(0.7F);
-    }
-    const QRectF box(QPointF(std::round(band.left) + 0.5, area.top() + 1.5),
-                     QPointF(std::round(band.right) - 0.5, area.bottom() - 1.5));
-    m_painter.setRenderHint(QPainter::Antialiasing, false);
+    const QRectF box = area.toRect().adjusted(0, 2, 0, -2);
+    const bool isSelected = item == m_highlights.selectedBand;
+    QColor shade = theme().accent;
+    shade.setAlphaF(0.09F);
+    QColor edge = severityColors(band.incident.severity).fill;
+    edge.setAlphaF(0.6F);
+    // A line connects the periods of a repeated incident.
+    m_painter.fillRect(QRectF(box.left(), box.center().y(), box.width(), 1), edge);
+    m_painter.setRenderHint(QPainter::Antialiasing);
+    m_painter.setPen(edge);
+    m_painter.setBrush(colors.fill);
     for (const recording::TimeRange& period : band.incident.listPeriods()) {
         const double left = std::round(m_scene.scale.toX(period.from));
         const double width = std::max(std::round(m_scene.scale.toX(period.until)) - left, 2.0);
-        m_painter.fillRect(QRectF(left, box.top(), width, box.height()), colors.fill);
-        m_painter.fillRect(QRectF(left, box.bottom() - 2, width, 3), outline);
+        m_painter.drawRoundedRect(QRectF(left - 0.5, box.top() - 0.5, width + 1, box.height() + 1),
+                                  kBandRadius, kBandRadius);
+        if (isSelected) {
+            m_painter.fillRect(
+                QRectF(left, area.bottom(), width, m_scene.axisArea.top() - area.bottom()), shade);
+        }
     }
-    m_painter.setRenderHint(QPainter::Antialiasing);
-
-    paintText({box.topLeft(), QSizeF(scaled(kBandNumberWidth) - 1, box.height())},
-              QString::number(band.number), fontForRole(FontRole::TinyStrong), colors.text,
-              Qt::AlignHCenter);
-    paintBandTitle(band, box);
+    paintBandNumber(m_painter, {box.topLeft(), QSizeF(scaled(kBandNumberWidth), box.height())},
+                    band);
+    if (isSelected || item == m_highlights.hoveredItem) {
+        m_painter.setPen(isSelected ? QPen(theme().accent, 2) : QPen(colors.outline, 1));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(box, kBandRadius, kBandRadius);
+    }
     paintFocus(item, area);
-}
-
-void TimelinePainter::paintBandTitle(const recording::IncidentBand& band, const QRectF& box) {
-    const QFont font = fontForRole(FontRole::Tiny);
-    const QFontMetrics metrics(font);
-    const QString title = translateCapitalized(band.incident.heading);
-    const int padding = scaled(kBandTitlePadding);
-    const QRectF beside = findSpaceBesideBand(m_scene, band, box).adjusted(padding, 0, -padding, 0);
-    QRectF area = box.adjusted(scaled(kBandNumberWidth), 0, -padding, 0);
-    QColor color = bandColors(band.incident).text;
-    if (area.width() < metrics.horizontalAdvance(title) && area.width() < beside.width() / 2) {
-        area = beside;
-        color = theme().text2;
-    }
-    if (area.width() >= scaled(kMinBandTitleWidth)) {
-        paintText(area, metrics.elidedText(title, Qt::ElideRight, qRound(area.width())), font,
-                  color, area.left() < box.left() ? Qt::AlignRight : Qt::AlignLeft);
-    }
 }
 
 void TimelinePainter::paintRows() {
@@ -239,7 +211,7 @@ void TimelinePainter::paintRows() {
         const QRectF box = m_scene.itemRect(item);
         const QRectF label = gutter(box.top(), box.height());
         const bool isSelected =
-            item == m_highlights.currentItem && row.kind == recording::LaneRow::Kind::Node;
+            row.name == m_highlights.selectedNode && row.kind == recording::LaneRow::Kind::Node;
         if (isSelected || item == m_highlights.hoveredItem) {
             m_painter.setRenderHint(QPainter::Antialiasing);
             m_painter.setPen(Qt::NoPen);
@@ -310,8 +282,7 @@ void TimelinePainter::paintRowLabel(const recording::LaneRow& row, const QRectF&
     QFont font = fontForRole(FontRole::Small);
     font.setWeight(isGroup ? QFont::DemiBold : QFont::Normal);
     const QRectF text = box.adjusted(scaled(kLaneLabelIndent), 0, 0, 0);
-    paintText(text, elideMiddle(TimelineText::rowLabel(row), font, qRound(text.width())), font,
-              color);
+    paintText(text, elideMiddle(m_scene.labelRow(row), font, qRound(text.width())), font, color);
 }
 
 void TimelinePainter::paintGapLabels() {
@@ -368,14 +339,13 @@ void TimelinePainter::paintRtt() {
     const TimeSeries series = makeRttSeries(*m_scene.summary, scale);
     const base::Axis time{scale.left, scale.right, scale.left, scale.right};
     const base::Axis values =
-        makeValueAxis(chooseRttAxisMax(series), area.bottom() - 1, area.top() + scaled(6));
+        makeValueAxis(chooseRttAxisMax(series), area.bottom() - 1, area.top() + scaled(12));
     const QFont font = fontForRole(FontRole::Tiny);
     const int line = scaled(15);
-    QFont heading = fontForRole(FontRole::Small);
-    heading.setWeight(QFont::DemiBold);
-    paintText(gutter(area.top(), line), tr("RTT (ms)"), heading, theme().text);
-    const QRectF p99 = gutter(area.top() + line, line);
-    const QRectF p50 = p99.translated(0, line - 2);
+    const QRectF title = gutter(area.top() + scaled(10), line);
+    paintText(title, tr("RTT (ms)"), fontForRole(FontRole::Small), theme().text2);
+    const QRectF p50 = title.translated(0, line + 1);
+    const QRectF p99 = p50.translated(scaled(44), 0);
     m_painter.fillRect(QRectF(p99.left(), p99.center().y() - 4, scaled(12), 8),
                        seriesRangeColor(series));
     m_painter.fillRect(QRectF(p50.left(), p50.center().y() - 1, scaled(12), 2), theme().series1);

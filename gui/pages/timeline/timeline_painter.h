@@ -10,7 +10,10 @@ class QPainter;
 
 namespace swimscope::gui {
 
-/// Paints an TimelineScene. Its cost depends on the visible rows only.
+/// Paints the number of a band on the color of its incident.
+void paintBandNumber(QPainter& painter, const QRectF& box, const recording::IncidentBand& band);
+
+/// Paints a TimelineScene. Its cost depends on the visible rows only.
 class TimelinePainter {
     Q_DECLARE_TR_FUNCTIONS(TimelinePainter)
 
@@ -19,6 +22,8 @@ public:
     struct Highlights {
         int hoveredItem = -1;
         int currentItem = -1;
+        int selectedBand = -1;
+        std::optional<std::string> selectedNode{};
         bool showsFocus = false;
         std::optional<base::WallTime> cursor{};
         /// The time under the pointer.
@@ -36,8 +41,6 @@ private:
     void paintTimeAxis();
     void paintIncidents();
     void paintBand(int item);
-    /// Paints the title in the band's `box`, or beside a band that is too short.
-    void paintBandTitle(const recording::IncidentBand& band, const QRectF& box);
     void paintRows();
     void paintRowLabel(const recording::LaneRow& row, const QRectF& box);
     void paintGapLabels();

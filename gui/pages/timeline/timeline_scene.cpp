@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "engine/diagnosis/node_label.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/timeline/timeline_text.h"
@@ -22,12 +23,17 @@ constexpr int kMaxLaneHeight = 30;
 constexpr int kLaneLegendHeight = 24;
 constexpr int kLegendLineHeight = 17;
 constexpr int kTimeAxisHeight = 22;
-constexpr int kMinRttHeight = 64;
-constexpr int kMaxRttHeight = 240;
-constexpr int kMinGutterWidth = 112;
-constexpr int kMaxGutterWidth = 260;
+constexpr int kMinRttHeight = 44;
+constexpr int kMaxRttHeight = 88;
+constexpr int kMinGutterWidth = 128;
+constexpr int kMaxGutterWidth = 360;
 /// Distance in pixels within which the pointer is on a suspicion tick or a mark.
 constexpr double kTickReach = 4;
+
+const std::string& labelLane(const recording::NodeLane& lane) {
+    return !lane.address.empty() && diagnosis::isGeneratedName(lane.name) ? lane.address
+                                                                          : lane.name;
+}
 
 /// Returns the width of the label column. The longest name stands in for the widest one, so that
 /// only one name is measured.
@@ -35,8 +41,8 @@ int measureGutter(const recording::Summary& summary, const std::string& groupTag
     std::string_view name;
     std::string_view value;
     for (const recording::NodeLane& lane : summary.nodes) {
-        if (lane.name.size() > name.size()) {
-            name = lane.name;
+        if (const std::string& label = labelLane(lane); label.size() > name.size()) {
+            name = label;
         }
         if (const auto tag = lane.tags.find(groupTag);
             tag != lane.tags.end() && tag->second.size() > value.size()) {
@@ -86,11 +92,11 @@ int layOutLegend(TimelineScene& scene) {
         labels << TimelineScene::tr("Incomplete: zoom in");
     }
     const QFontMetrics metrics(fontForRole(FontRole::Tiny));
-    QRectF box(scene.scale.left, 0, 0, scaled(kLaneLegendHeight));
+    QRectF box(kTimelineMargin, 0, 0, scaled(kLaneLegendHeight));
     for (const QString& label : std::as_const(labels)) {
         box.setWidth(scaled(kLegendSwatchWidth) + metrics.horizontalAdvance(label) + 1);
         if (box.right() > scene.scale.right && !scene.legend.empty()) {
-            box.moveTo(scene.scale.left, box.top() + scaled(kLegendLineHeight));
+            box.moveTo(kTimelineMargin, box.top() + scaled(kLegendLineHeight));
         }
         scene.legend.emplace_back(label, box);
         box.moveLeft(box.right() + scaled(14));
@@ -157,23 +163,27 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
         return scene;
     }
     const recording::Summary& summary = *scene.summary;
-    const double left = kTimelineMargin + measureGutter(summary, options.groupTag);
+    const double left =
+        kTimelineMargin + std::min(measureGutter(summary, options.groupTag), size.width() * 2 / 7);
     scene.scale = {history.range(), left,
                    std::max<double>(size.width() - kTimelineMargin, left + 1), history.gaps()};
     scene.gaps = history.gaps();
     scene.isLive = history.isGrowing();
     scene.incidents = layOutIncidents(summary, scene.scale, scaled(kBandNumberWidth));
-    const int incidentsHeight = std::max(scene.incidents.rowCount, 1) * scaled(kBandRowHeight);
+    const int incidentsHeight = scene.incidents.rowCount * scaled(kBandRowHeight);
 
     scene.states = listLegendStates(summary);
     const int legendHeight = layOutLegend(scene);
     const int spacing = scaled(4);
     const int shared =
         size.height() - incidentsHeight - spacing - legendHeight - scaled(kTimeAxisHeight);
-    bool showsRtt = std::ranges::any_of(
-        summary.rtt, [](const recording::RttRollup& rollup) { return rollup.answered > 0; });
-    const int minRttHeight = showsRtt ? std::max(scaled(kMinRttHeight), shared / 5) : 0;
-    int availableHeight = std::max(shared - minRttHeight, scaled(kMinLaneHeight));
+    bool showsRtt = shared >= 3 * scaled(kMinRttHeight) &&
+                    std::ranges::any_of(summary.rtt, [](const recording::RttRollup& rollup) {
+                        return rollup.answered > 0;
+                    });
+    const int rttHeight =
+        showsRtt ? std::clamp(shared / 6, scaled(kMinRttHeight), scaled(kMaxRttHeight)) : 0;
+    int availableHeight = std::max(shared - rttHeight, scaled(kMinLaneHeight));
     options.range = scene.scale.range;
     options.capacity = availableHeight / scaled(kMinLaneHeight);
     scene.rows = layOutLanes(summary, options);
@@ -182,7 +192,7 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
         // not be enough for them, as in a mass failure.
         options.capacity = shared / scaled(kMinLaneHeight);
         std::vector<recording::LaneRow> rows = layOutLanes(summary, options);
-        if (minRttHeight > shared / 5 || !hidesProblemLanes(rows, options.capacity)) {
+        if (rttHeight > shared / 6 || !hidesProblemLanes(rows, options.capacity)) {
             scene.rows = std::move(rows);
             availableHeight = shared;
             showsRtt = false;
@@ -200,11 +210,17 @@ TimelineScene TimelineScene::create(const HistoryModel& history, recording::Lane
     scene.incidentsArea = takeArea(incidentsHeight);
     top += spacing;
     scene.lanesArea = takeArea(lanesHeight);
-    scene.legendArea = takeArea(legendHeight);
-    scene.rttArea =
-        takeArea(showsRtt ? std::clamp(shared - lanesHeight, 0, scaled(kMaxRttHeight)) : 0);
+    scene.rttArea = takeArea(showsRtt ? rttHeight : 0);
     scene.axisArea = takeArea(scaled(kTimeAxisHeight));
+    scene.legendArea = takeArea(legendHeight);
     return scene;
+}
+
+int TimelineScene::estimateHeight(const recording::Summary& summary) {
+    // The reserve for bands and group headers is constant, so that they do not move the list.
+    const int rowCount = static_cast<int>(summary.nodes.size()) + 3;
+    return rowCount * scaled(kMaxLaneHeight) +
+           scaled(kMaxRttHeight + kTimeAxisHeight + kLaneLegendHeight);
 }
 
 const recording::IncidentBand* TimelineScene::band(int item) const {
@@ -221,6 +237,14 @@ const recording::LaneRow* TimelineScene::row(int item) const {
 
 QString TimelineScene::itemKey(int item) const {
     return TextFormat::escapeName(band(item) != nullptr ? band(item)->incident.id : row(item)->key);
+}
+
+QString TimelineScene::labelRow(const recording::LaneRow& row) const {
+    if (row.kind != recording::LaneRow::Kind::Node || !diagnosis::isGeneratedName(row.name)) {
+        return TimelineText::rowLabel(row);
+    }
+    return TextFormat::escapeName(
+        labelLane(*std::ranges::find(summary->nodes, row.name, &recording::NodeLane::name)));
 }
 
 QString TimelineScene::describeItem(int item) const {
@@ -257,6 +281,15 @@ int TimelineScene::itemAt(const QPointF& position) const {
 int TimelineScene::findItem(const QString& key) const {
     for (int item = 0; item < itemCount() && !key.isEmpty(); ++item) {
         if (itemKey(item) == key) {
+            return item;
+        }
+    }
+    return -1;
+}
+
+int TimelineScene::findBand(const std::string& findingId) const {
+    for (int item = 0; band(item) != nullptr; ++item) {
+        if (band(item)->incident.findSpan(findingId) != nullptr) {
             return item;
         }
     }

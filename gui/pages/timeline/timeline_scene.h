@@ -24,17 +24,23 @@ public:
     static TimelineScene create(const HistoryModel& history, recording::LaneOptions options,
                                 const QSize& size);
 
+    /// Returns the height beyond which the lanes and the chart hardly grow.
+    static int estimateHeight(const recording::Summary& summary);
+
     int itemCount() const { return static_cast<int>(incidents.bands.size() + rows.size()); }
     /// Return null if the item is of the other kind or does not exist.
     const recording::IncidentBand* band(int item) const;
     const recording::LaneRow* row(int item) const;
     QString itemKey(int item) const;
+    /// Returns the text beside a lane, which is the address for a node with a generated name.
+    QString labelRow(const recording::LaneRow& row) const;
     QString describeItem(int item) const;
     /// Returns the area of a band or of a whole row.
     QRectF itemRect(int item) const;
     /// Return -1 if there is no such item.
     int itemAt(const QPointF& position) const;
     int findItem(const QString& key) const;
+    int findBand(const std::string& findingId) const;
     /// Returns the plain text that explains `position`, or an empty string.
     QString describePosition(const QPointF& position) const;
     int maxScroll() const;
@@ -57,9 +63,9 @@ public:
     /// problems need its space.
     QRectF incidentsArea;
     QRectF lanesArea;
-    QRectF legendArea;
     QRectF rttArea;
     QRectF axisArea;
+    QRectF legendArea;
     int rowHeight = 1;
     /// The vertical offset of the rows in pixels.
     int scroll = 0;

@@ -89,6 +89,18 @@ void TimelineView::setArrangement(const std::string& groupTag, bool problemsFirs
     }
 }
 
+void TimelineView::setSelectedFinding(const std::string& id) {
+    if (id != m_selectedFinding) {
+        m_selectedFinding = id;
+        update();
+    }
+}
+
+void TimelineView::clearNodeSelection() {
+    m_selectedNode.reset();
+    update();
+}
+
 void TimelineView::refresh() {
     if (!isVisible()) {
         return;
@@ -122,7 +134,8 @@ bool TimelineView::event(QEvent* event) {
         const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
         m_showsFocus = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
         if (m_showsFocus && m_currentItem < 0) {
-            setCurrentItem(0);
+            // The focus alone selects nothing.
+            m_currentItem = std::min(0, m_scene.itemCount() - 1);
         }
     }
     return QWidget::event(event);
@@ -137,6 +150,8 @@ void TimelineView::paintEvent(QPaintEvent*) {
         return;
     }
     TimelinePainter::Highlights highlights{.currentItem = m_currentItem,
+                                           .selectedBand = m_scene.findBand(m_selectedFinding),
+                                           .selectedNode = m_selectedNode,
                                            .showsFocus = m_showsFocus && hasFocus(),
                                            .cursor = m_history.cursor(),
                                            .selection = m_drag ? m_drag->selection : std::nullopt};
@@ -152,7 +167,8 @@ void TimelineView::paintEvent(QPaintEvent*) {
 void TimelineView::mousePressEvent(QMouseEvent* event) {
     if (event->button() == Qt::LeftButton) {
         m_showsFocus = false;
-        m_drag = Drag{event->position(), m_scene.scale.toTime(event->position().x())};
+        m_drag = Drag{event->position(), m_scene.scale.toTime(event->position().x()),
+                      m_scene.axisArea.contains(event->position())};
     }
 }
 
@@ -160,7 +176,7 @@ void TimelineView::mouseMoveEvent(QMouseEvent* event) {
     const QPointF position = event->position();
     m_pointer = position;
     const double distance = m_drag ? m_drag->origin.x() - position.x() : 0;
-    if (m_drag && m_scene.axisArea.contains(m_drag->origin)) {
+    if (m_drag && m_drag->isOnAxis) {
         m_history.seek(m_scene.scale.toTime(position.x()));
     } else if (m_drag &&
                (m_drag->selection || std::abs(distance) >= QApplication::startDragDistance())) {
@@ -169,9 +185,8 @@ void TimelineView::mouseMoveEvent(QMouseEvent* event) {
         setCursor(Qt::SizeHorCursor);
     } else {
         const int item = m_scene.itemAt(position);
-        const bool isLink = m_scene.band(item) != nullptr ||
-
-                            (item >= 0 && position.x() < m_scene.scale.left);
+        const bool isLink =
+            m_scene.band(item) != nullptr || (item >= 0 && position.x() < m_scene.scale.left);
         setCursor(isLink ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
     update();
@@ -183,7 +198,9 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
     }
     const std::optional<Drag> drag = std::exchange(m_drag, std::nullopt);
     unsetCursor();
-    if (drag && !drag->selection) {
+    if (drag && drag->isOnAxis) {
+        m_history.seek(m_scene.scale.toTime(event->position().x()));
+    } else if (drag && !drag->selection) {
         click(event->position());
     } else if (drag && drag->selection->length().count() > 0) {
         m_history.setRange(*drag->selection);
@@ -192,9 +209,12 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void TimelineView::mouseDoubleClickEvent(QMouseEvent* event) {
-    // The first click has already acted on bands and labels.
     const int item = m_scene.itemAt(event->position());
-    if (m_scene.row(item) != nullptr && event->position().x() >= m_scene.scale.left) {
+    const recording::LaneRow* row = m_scene.row(item);
+    if (row != nullptr && event->position().x() >= m_scene.scale.left) {
+        m_history.seek(m_scene.scale.toTime(event->position().x()));
+    } else if (row == nullptr || row->kind == recording::LaneRow::Kind::Node) {
+        // The first click has already expanded or collapsed any other row.
         activate(item);
     }
 }
@@ -204,11 +224,12 @@ void TimelineView::click(const QPointF& position) {
     const bool isOnLabel = position.x() < m_scene.scale.left;
     if (item >= 0) {
         setCurrentItem(item);
-    }
-    if (m_scene.band(item) != nullptr || isOnLabel) {
-        activate(item);
-    } else {
+    } else if (!isOnLabel && m_scene.rttArea.contains(position)) {
         m_history.seek(m_scene.scale.toTime(position.x()));
+    }
+    const recording::LaneRow* row = m_scene.row(item);
+    if (isOnLabel && row != nullptr && row->kind != recording::LaneRow::Kind::Node) {
+        activate(item);
     }
 }
 
@@ -289,17 +310,22 @@ void TimelineView::setCurrentItem(int item) {
         const double below = std::max(box.bottom() - m_scene.lanesArea.bottom(), 0.0);
         m_scrollBar->setValue(m_scene.scroll + qRound(above + below));
         if (row->kind == recording::LaneRow::Kind::Node) {
+            m_selectedNode = row->name;
             Q_EMIT nodeSelected(NodeName(row->name));
         }
+    } else {
+        Q_EMIT findingSelected(
+            TextFormat::escapeName(m_scene.band(m_currentItem)->incident.lead->finding.id));
     }
 }
 
 void TimelineView::activate(int item) {
     // The signals can rebuild the scene, so their arguments are copies.
     if (const recording::IncidentBand* band = m_scene.band(item)) {
-        Q_EMIT findingActivated(m_scene.itemKey(item), band->incident.extent.until);
+        Q_EMIT findingActivated(TextFormat::escapeName(band->incident.lead->finding.id));
     } else if (const recording::LaneRow* row = m_scene.row(item);
                row && row->kind == recording::LaneRow::Kind::Node) {
+        m_selectedNode = row->name;
         Q_EMIT nodeActivated(NodeName(row->name));
     } else if (row != nullptr) {
         m_options.expanded[row->key] = !row->isExpanded;

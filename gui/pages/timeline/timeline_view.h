@@ -23,12 +23,15 @@ public:
     const TimelineScene& scene() const { return m_scene; }
     /// Returns the scene's item that the keyboard acts on, or -1.
     int currentItem() const { return m_currentItem; }
-    /// Opens an incident or a node, or expands or collapses a row.
-    void activate(int item);
+    bool isDragging() const { return m_drag.has_value(); }
+    /// Highlights the band that has the finding with this ID, which may be empty.
+    void setSelectedFinding(const std::string& id);
+    void clearNodeSelection();
 
 Q_SIGNALS:
-    /// `end` is the last recorded instant of the incident.
-    void findingActivated(const QString& id, base::WallTime end);
+    /// `id` is the ID of the incident's lead.
+    void findingSelected(const QString& id);
+    void findingActivated(const QString& id);
     /// Emitted when scene() has been rebuilt.
     void sceneChanged();
     void nodeSelected(const NodeName& name);
@@ -49,6 +52,8 @@ private:
     struct Drag {
         QPointF origin;
         base::WallTime start;
+        /// Stored, because the axis moves when the time bar appears.
+        bool isOnAxis = false;
         /// Set once the pointer has moved too far for a click.
         std::optional<recording::TimeRange> selection{};
     };
@@ -56,6 +61,8 @@ private:
     /// Rebuilds the scene. While the widget is hidden, this is deferred until it is shown.
     void refresh();
     void setCurrentItem(int item);
+    /// Opens an incident or a node, or expands or collapses a row.
+    void activate(int item);
     void click(const QPointF& position);
     /// Moves the cursor to the current item's next or previous change in the range.
     void seekToChange(bool forward);
@@ -69,6 +76,8 @@ private:
     recording::LaneOptions m_options;
     TimelineScene m_scene;
     int m_currentItem = -1;
+    std::string m_selectedFinding;
+    std::optional<std::string> m_selectedNode;
     /// True if the keyboard was used more recently than the mouse.
     bool m_showsFocus = false;
     std::optional<QPointF> m_pointer;

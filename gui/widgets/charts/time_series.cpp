@@ -70,8 +70,10 @@ void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& 
     // Runs from the value of the previous point to its bound. Unset where the line is interrupted.
     std::optional<QLineF> before;
     for (const TimeSeries::Point& point : series.points) {
-        if (!point.value) {
+        if (!point.value || point.followsGap) {
             before.reset();
+        }
+        if (!point.value) {
             continue;
         }
         const QLineF range(toPosition(point.seconds, *point.value),

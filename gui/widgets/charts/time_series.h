@@ -26,6 +26,8 @@ struct TimeSeries {
         /// The other end of the value range if the point aggregates several samples. The range is
         /// shaded.
         std::optional<double> bound{};
+        /// True if nothing was measured before this point, which also interrupts the line.
+        bool followsGap = false;
     };
     /// The value between two points: interpolated, that of the earlier point, or that of the
     /// nearest point.

@@ -26,7 +26,7 @@ constexpr int kTextSlack = 2;
 /// Width that a line edit needs in addition to its text, including icons.
 constexpr int kFieldPadding = 64;
 /// Total padding around a column title, including the sort indicator.
-constexpr int kHeaderPadding = 32;
+constexpr int kSectionTextPadding = 32;
 
 bool isTooNarrow(const QWidget& widget) {
     return widget.sizeHint().width() > widget.width();
@@ -53,7 +53,7 @@ QString truncatedText(const QLineEdit& field) {
 QString truncatedText(const QHeaderView& header, const QPoint& at) {
     const int section = header.logicalIndexAt(at);
     const QString text = header.model()->headerData(section, header.orientation()).toString();
-    const int needed = header.fontMetrics().horizontalAdvance(text) + kHeaderPadding;
+    const int needed = header.fontMetrics().horizontalAdvance(text) + kSectionTextPadding;
     return needed > header.sectionSize(section) ? text : QString();
 }
 
@@ -138,7 +138,7 @@ void ElidingProxyStyle::drawControl(ControlElement element, const QStyleOption* 
     QStyleOptionViewItem name = *item;
     const int margins = 2 * (pixelMetric(PM_FocusFrameHMargin, item, widget) + 1);
     const int available = subElementRect(SE_ItemViewItemText, item, widget).width() - margins;
-    name.text = elideMiddle(name.text, name.font, available);
+    name.text = elideText(name.text, name.font, available);
     name.features &= ~QStyleOptionViewItem::WrapText;
     QProxyStyle::drawControl(element, &name, painter, widget);
 }

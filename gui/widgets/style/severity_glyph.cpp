@@ -37,10 +37,6 @@ Glyph severityGlyph(diagnosis::Severity severity) {
     return Glyph::Info;
 }
 
-Glyph findingGlyph(diagnosis::Severity severity, bool isResolved) {
-    return isResolved ? Glyph::Ok : severityGlyph(severity);
-}
-
 StateColors severityColors(diagnosis::Severity severity) {
     if (severity == diagnosis::Severity::Info) {
         return {theme().info, theme().info, theme().info, theme().infoTint};

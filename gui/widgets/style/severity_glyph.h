@@ -10,8 +10,6 @@ namespace swimscope::gui {
 /// Returns the glyph for a status.
 Glyph severityGlyph(diagnosis::Health health);
 Glyph severityGlyph(diagnosis::Severity severity);
-/// Returns the glyph of the severity, or a check mark for a resolved finding or incident.
-Glyph findingGlyph(diagnosis::Severity severity, bool isResolved);
 /// Returns the colors of a severity. Critical has those of the dead state, and warning those of the
 /// suspect state.
 StateColors severityColors(diagnosis::Severity severity);

@@ -64,6 +64,15 @@ void paintCheckMark(QPainter& painter, const QPointF& c, double r) {
                    c + QPointF(0.9 * r, -0.65 * r)}});
 }
 
+/// Paints an arrow that leaves an open ring.
+void paintExitArrow(QPainter& painter, const QPointF& c, double r) {
+    setPenAndBrush(painter, {QColor(), theme().leftOutline}, 1.4);
+    painter.drawArc(QRectF(c - QPointF(r, r) * 0.86, c + QPointF(r, r) * 0.86), 80 * 16, 200 * 16);
+    painter.drawLine(c + QPointF(-0.15 * r, 0), c + QPointF(r, 0));
+    painter.drawPolyline(
+        placeShape(QPolygonF{QPointF(0.55, -0.42), QPointF(1, 0), QPointF(0.55, 0.42)}, c, r));
+}
+
 /// Paints the "i" or "!" inside a severity glyph.
 void paintExclamationMark(QPainter& painter, const QPointF& c, double r, const QColor& foreground,
                           bool dotOnTop) {
@@ -94,8 +103,7 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             painter.drawPolygon(placeShape(crossShape(), c, r * 0.92));
             return;
         case Glyph::Left:
-            setPenAndBrush(painter, {QColor(), t.leftOutline}, 1.5);
-            painter.drawRect(QRectF(c - QPointF(r, r) * 0.76, QSizeF(2, 2) * (r * 0.76)));
+            paintExitArrow(painter, c, r);
             return;
         case Glyph::Disputed: {
             const double edge = r * 0.86;
@@ -106,11 +114,6 @@ void paintState(QPainter& painter, const QPointF& c, double r, Glyph glyph, bool
             painter.drawEllipse(disc);
             return;
         }
-        case Glyph::Self:
-            setPenAndBrush(painter, {QColor(), t.text}, 1.2);
-            painter.drawEllipse(c, r * 0.86, r * 0.86);
-            painter.drawEllipse(c, r * 0.36, r * 0.36);
-            return;
         default: {
             QPen pen(t.leftOutline, 1.3);
             pen.setDashPattern({1.6, 1.6});

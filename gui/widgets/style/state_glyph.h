@@ -21,7 +21,6 @@ enum class Glyph {
     Left,
     Disputed,
     Unknown,
-    Self,
     Info,
     Notice,
     Warning,

@@ -80,7 +80,7 @@ const auto kEntries = std::to_array<Entry>({
     {"band", &Theme::band, "#EEF1F6", "#20252D"},
 });
 
-/// Every level has less contrast with the surface than the fill of an unreachable link.
+/// Every level has less contrast with the surface than the glyph of an unreachable link.
 const std::array<const char*, 6> kHeatLight = {"#EDF2FC", "#DAE4F9", "#C2D3F4",
                                                "#A9C0EF", "#8FADE9", "#7599E2"};
 const std::array<const char*, 6> kHeatDark = {"#222C3E", "#253450", "#283D64",

@@ -26,12 +26,7 @@ void applyBodyFont();
 /// Elides a name in the middle to fit `width` pixels. The domain of a hostname is removed first,
 /// because it does not distinguish one node from another.
 QString elideMiddle(const QString& text, const QFont& font, int width);
-/// Elides a sentence to fit `width` pixels. Names in the sentence are shortened first, but kept
-/// long enough to be distinguishable. If the sentence still does not fit, its end is cut off. A
-/// single word is treated as a name.
+/// Elides a sentence at its end to fit `width` pixels. A single word is treated as a name.
 QString elideText(const QString& text, const QFont& font, int width);
-
-/// Inserts line breaks into the words that are wider than `width` pixels, which QLabel would clip.
-QString breakLongWords(const QString& text, const QFont& font, int width);
 
 }  // namespace swimscope::gui

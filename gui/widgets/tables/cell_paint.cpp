@@ -13,9 +13,7 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr int kBarWidth = 3;
 constexpr int kHeaderHeight = 28;
-constexpr double kHairlineOpacity = 0.45;
 constexpr int kSlack = 2;
 constexpr char kHoverRow[] = "hoverRow";
 
@@ -91,7 +89,7 @@ protected:
     }
 
 private:
-    static constexpr int kMarkGap = 5;
+    static constexpr int kMarkGap = 8;
     static constexpr int kMarkSize = 6;
 };
 
@@ -124,16 +122,10 @@ int totalWidth(const QVector<TextRun>& runs) {
 
 }  // namespace
 
-void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn) {
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option) {
     painter.fillRect(option.rect, backgroundColor(option));
-    QColor hairline = theme().border;
-    hairline.setAlphaF(static_cast<float>(kHairlineOpacity));
-    const QRect row = option.rect;
-    // Qt would split a line into one span per pixel and blend them in its thread pool.
-    painter.fillRect(QRect(row.bottomLeft(), row.bottomRight()), hairline);
-    if (firstColumn && option.state.testFlag(QStyle::State_Selected)) {
-        painter.fillRect(QRect(row.left(), row.top(), kBarWidth, row.height()), theme().accent);
-    } else if (isUnselectedCurrentRow(option)) {
+    if (isUnselectedCurrentRow(option)) {
+        const QRect row = option.rect;
         painter.setPen(QPen(theme().focus, 2));
         painter.drawLine(row.left(), row.top() + 1, row.right() + 1, row.top() + 1);
         painter.drawLine(row.left(), row.bottom(), row.right() + 1, row.bottom());
@@ -153,6 +145,9 @@ void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& run
         painter.setPen(run.color);
         painter.drawText(QRect(left, rect.top(), available, rect.height()),
                          Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, text);
+        if (text != run.text) {
+            return;
+        }
         left += metrics.horizontalAdvance(text);
     }
 }
@@ -215,7 +210,7 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     QStyleOptionViewItem background = option;
     background.state &= ~QStyle::State_HasFocus;
     background.index = index;
-    paintRowBackground(*painter, background, index.column() == 0);
+    paintRowBackground(*painter, background);
     if (isRecentlyChanged(index)) {
         painter->fillRect(option.rect.adjusted(0, 0, 0, -1), theme().warningTint);
     }

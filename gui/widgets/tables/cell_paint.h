@@ -23,9 +23,8 @@ struct TextRun {
 inline constexpr int kRowHeight = 26;
 inline constexpr int kCellPadding = 8;
 
-/// Paints a row's background: the selection or hover tint, the selection bar at the left edge and
-/// the separator line below.
-void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option, bool firstColumn);
+/// Paints a row's selection or hover tint, and marks a focused row that is not selected.
+void paintRowBackground(QPainter& painter, const QStyleOptionViewItem& option);
 /// Paints the runs left-aligned on one baseline. Text that does not fit is shortened with
 /// elideText().
 void paintRuns(QPainter& painter, const QRect& rect, const QVector<TextRun>& runs);

@@ -15,16 +15,15 @@
 namespace swimscope::gui {
 namespace {
 
-/// Widths in pixels at normal zoom. They hold about 44 and 26 characters.
+/// Widths in pixels at normal zoom. They hold about 60, 44 and 26 characters.
+constexpr int kLongNameWidth = 440;
 constexpr int kLongValueWidth = 320;
 constexpr int kShortValueWidth = 200;
-/// Apart from its slack, the low-priority column keeps this width until all other columns have
-/// been shortened.
-constexpr int kLowPriorityWidth = 140;
 /// Space for the sort indicator beyond the padding of a title.
-constexpr int kSortMarkWidth = 4;
-/// Width that each column gains if the table has room.
+constexpr int kSortMarkWidth = 5;
+/// Width that each column gains if the table has room, with and without free text.
 constexpr int kColumnSpacing = 20;
+constexpr int kWideColumnSpacing = 48;
 
 struct FittedColumn {
     int index = 0;
@@ -37,14 +36,6 @@ int titleWidth(const QHeaderView& header, int column) {
     const QString title = header.model()->headerData(column, Qt::Horizontal).toString();
     return std::max(header.minimumSectionSize(),
                     textCellSize(title, header.font()).width() + kSortMarkWidth);
-}
-
-/// Returns the pixels that a low-priority column of `width` gives up to keep an optional column on
-/// screen. They cover a small change, such as that from "alive" to "suspect".
-int lowPrioritySlack(int width) {
-    constexpr int kMaxSlack = 24;
-    constexpr int kMinRemainingWidth = 100;
-    return std::clamp(width - scaled(kMinRemainingWidth), 0, scaled(kMaxSlack));
 }
 
 /// Takes up to `excess` pixels from the widest columns, but makes none narrower than `minimum` or
@@ -80,7 +71,9 @@ int shrinkColumns(std::vector<FittedColumn>& columns, int excess, int minimum, b
 }
 
 void distributeSpareWidth(std::vector<FittedColumn>& columns, int spare) {
-    const int spacing = std::min(scaled(kColumnSpacing), spare / static_cast<int>(columns.size()));
+    const bool hasFreeText = std::ranges::any_of(columns, &FittedColumn::isFreeText);
+    const int spacing = std::min(scaled(hasFreeText ? kColumnSpacing : kWideColumnSpacing),
+                                 spare / static_cast<int>(columns.size()));
     FittedColumn* stretched = &columns.back();
     for (FittedColumn& column : columns) {
         column.width += spacing;
@@ -142,21 +135,6 @@ void ColumnFitter::restart() {
     m_timer.start();
 }
 
-void ColumnFitter::setColumnShown(int column, bool isShown) {
-    m_dropped.remove(column);
-    m_table.setColumnHidden(column, !isShown);
-    if (!m_optional.contains(column)) {
-        return;
-    }
-    if (isShown) {
-        m_pinned << column;
-        m_table.setColumnWidth(
-            column, std::max(titleWidth(*m_table.horizontalHeader(), column), measure(column)));
-    } else {
-        m_pinned.remove(column);
-    }
-}
-
 void ColumnFitter::showDroppedColumns() {
     for (const int column : std::as_const(m_dropped)) {
         m_table.showColumn(column);
@@ -171,23 +149,19 @@ void ColumnFitter::dropOptionalColumns() {
         if (isHiddenByOwner || m_pinned.contains(column)) {
             return header.sectionSize(column);
         }
-        const int limit =
-            scaled(column == m_lowPriorityColumn ? kShortValueWidth : kLongValueWidth);
+        const int limit = scaled(m_isFreeText(column) ? kLongValueWidth : kLongNameWidth);
         return std::max(titleWidth(header, column), std::min(m_neededWidths.value(column), limit));
     };
     int excess = -m_table.viewport()->width();
     for (int column = 0; column < header.count(); ++column) {
         excess += wantedWidth(column);
     }
-    const bool hasSlack = m_lowPriorityColumn >= 0 && !m_pinned.contains(m_lowPriorityColumn);
-    const int slack = hasSlack ? lowPrioritySlack(wantedWidth(m_lowPriorityColumn)) : 0;
     for (const int column : std::as_const(m_optional)) {
         const int width = wantedWidth(column);
         if (width == 0 || m_pinned.contains(column)) {
             continue;
         }
-        const int allowedExcess = m_dropped.contains(column) ? 0 : slack;
-        const bool isDropped = excess > allowedExcess;
+        const bool isDropped = excess > 0;
         m_table.setColumnHidden(column, isDropped);
         if (isDropped) {
             m_dropped << column;
@@ -234,8 +208,7 @@ void ColumnFitter::fit() {
         return;
     }
     const QScopedValueRollback fitting(m_isFitting, true);
-    // A restored header state may have turned stretching on. Qt would then postpone the hiding of a
-    // column.
+    // While the last section stretches, Qt postpones the hiding of a column.
     m_table.horizontalHeader()->setStretchLastSection(false);
     const QHeaderView& header = *m_table.horizontalHeader();
     for (int column = 0; column < header.count(); ++column) {
@@ -257,15 +230,8 @@ void ColumnFitter::fit() {
             {column, m_isFreeText(column), title, std::max(title, m_neededWidths.value(column))});
         excess += columns.back().width;
     }
-    excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/false);
-    const auto lowPriority = std::ranges::find(columns, m_lowPriorityColumn, &FittedColumn::index);
-    if (lowPriority != columns.end() && excess > 0) {
-        const int spare = std::max(lowPriority->width - scaled(kLowPriorityWidth),
-                                   lowPrioritySlack(lowPriority->width));
-        const int saved = std::min(spare, excess);
-        lowPriority->width -= saved;
-        excess -= saved;
-    }
+    excess = shrinkColumns(columns, excess, scaled(kLongValueWidth), /*freeTextOnly=*/true);
+    excess = shrinkColumns(columns, excess, scaled(kLongNameWidth), /*freeTextOnly=*/false);
     excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/true);
     excess = shrinkColumns(columns, excess, scaled(kShortValueWidth), /*freeTextOnly=*/false);
     excess = shrinkColumns(columns, excess, 0, /*freeTextOnly=*/true);

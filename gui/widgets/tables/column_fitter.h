@@ -13,9 +13,9 @@ namespace swimscope::gui {
 
 /// Sizes the columns of a table to their titles and to the cells that have been on screen. The
 /// width that a column needs only grows until the model is reset, so changing values do not move
-/// the columns back and forth. If the table is too narrow, free text and long values are shortened.
-/// Short values never are; the table scrolls instead. A column that the user has resized keeps its
-/// width.
+/// the columns back and forth. If the table is too narrow, optional columns are dropped, then free
+/// text is shortened, and then long names. Short values never are; the table scrolls instead. A
+/// column that the user has resized keeps its width.
 class ColumnFitter final : public QObject {
     Q_OBJECT
 
@@ -27,15 +27,10 @@ public:
     /// Returns the columns that the user has resized.
     QSet<int> pinnedColumns() const { return m_pinned; }
     void setPinnedColumns(const QSet<int>& columns);
-    /// Makes `column` shrink to a few words before other free text of moderate length is shortened.
-    void setLowPriorityColumn(int column) { m_lowPriorityColumn = column; }
     /// Sets the columns that are dropped, in this order, while the other columns do not fit. A
     /// pinned column is never dropped.
     void setOptionalColumns(const QList<int>& columns) { m_optional = columns; }
-    /// Shows or hides a column at the user's request. A shown optional column becomes pinned.
-    void setColumnShown(int column, bool isShown);
-    /// Shows the dropped columns until the next fit. Call before saving or replacing the header
-    /// state.
+    /// Shows the dropped columns until the next fit. Call before changing the optional columns.
     void showDroppedColumns();
     /// Discards the measured widths, as a model reset does.
     void restart();
@@ -55,7 +50,6 @@ private:
     QSet<int> m_pinned;
     QList<int> m_optional;
     QSet<int> m_dropped;
-    int m_lowPriorityColumn = -1;
     /// Combines all changes of one event loop iteration.
     QTimer m_timer;
     bool m_isHeaderPressed = false;

@@ -26,11 +26,12 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     setProperty("panel", QStringLiteral("bar"));
     m_field = makeWidget<QLineEdit>(this, QStringLiteral("filterField"));
     m_field->setAccessibleName(tr("Filter"));
+    m_field->setProperty("validity", QLatin1String(""));
     setScaledHeight(*m_field, kFieldHeight);
     m_field->setMinimumWidth(96);
     m_field->setMaximumWidth(340);
     addClearButton(*m_field);
-    m_field->addAction(icon(QStringLiteral("filter"), IconTone::Secondary),
+    m_field->addAction(icon(QStringLiteral("search"), IconTone::Secondary),
                        QLineEdit::LeadingPosition);
     m_candidates = new QStringListModel(this);
     m_popup = new QCompleter(m_candidates, this);
@@ -45,18 +46,13 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     auto* column = makeColumnLayout(this, {}, {.margins = {12, 0, 12, 0}});
     auto* line = makeWidget<QWidget>(this, QStringLiteral("filterLine"));
     setScaledHeight(*line, kFilterBarHeight);
-    m_row = makeRowLayout(line, {}, {.spacing = 8});
-    m_chips = makeRowLayout(nullptr, {}, {.spacing = 8});
-    m_row->addWidget(m_field, 3);
-    m_row->addLayout(m_chips);
-    m_row->addStretch(1);
-    m_row->addWidget(m_count);
+    m_leading = makeRowLayout(nullptr, {}, {.spacing = 8});
+    m_trailing = makeRowLayout(nullptr, {}, {.spacing = 8});
+    m_row = makeRowLayout(line, {m_leading, {m_field, 3}, Stretch{}, m_count, m_trailing},
+                          {.spacing = 8});
     column->addWidget(line);
     column->addWidget(m_error);
-    connect(m_field, &QLineEdit::textChanged, this, [this](const QString& text) {
-        updateChips();
-        Q_EMIT filterChanged(text);
-    });
+    connect(m_field, &QLineEdit::textChanged, this, &FilterBar::filterChanged);
     connect(m_field, &QLineEdit::textEdited, this, &FilterBar::showCompletions);
     connect(m_field, &QLineEdit::editingFinished, this, &FilterBar::addToHistory);
     connect(m_popup, qOverload<const QString&>(&QCompleter::activated), this,
@@ -107,22 +103,23 @@ void FilterBar::setCountText(const QString& text) {
     m_count->setText(text);
 }
 
-QToolButton* FilterBar::addChip(const QString& objectName, const QString& filter) {
-    auto* chip = makeWidget<QToolButton>(this, objectName);
-    chip->setProperty("kind", QStringLiteral("chip"));
-    chip->setProperty("filter", filter);
-    chip->setFont(fontForRole(FontRole::Small));
-    chip->setCheckable(true);
-    chip->setFocusPolicy(Qt::TabFocus);
-    m_chips->addWidget(chip);
-    m_chipButtons << chip;
-    connect(chip, &QToolButton::clicked, this,
-            [this, filter](bool checked) { setText(checked ? filter : QString()); });
-    return chip;
+void FilterBar::setTitle(const QString& text) {
+    QLabel* title = makeLabel(this, QStringLiteral("filterTitle"), FontRole::Heading);
+    title->setText(text);
+    addLeadingWidget(title);
+}
+
+void FilterBar::addLeadingWidget(QWidget* tool) {
+    constexpr int kTrailingFieldWidth = 200;
+    m_leading->addWidget(tool);
+    m_row->removeWidget(m_field);
+    m_row->addWidget(m_field, 3);
+    m_field->setMaximumWidth(kTrailingFieldWidth);
+    setStyleProperty(*this, "panel", QStringLiteral("surface"));
 }
 
 void FilterBar::addTrailingWidget(QWidget* tool) {
-    m_row->addWidget(tool);
+    m_trailing->addWidget(tool);
 }
 
 void FilterBar::focusField() {
@@ -168,12 +165,6 @@ void FilterBar::addToHistory() {
     m_history.removeAll(filter);
     m_history.prepend(filter);
     m_history = m_history.mid(0, kMaxHistory);
-}
-
-void FilterBar::updateChips() {
-    for (QToolButton* chip : std::as_const(m_chipButtons)) {
-        chip->setChecked(chip->property("filter").toString() == m_field->text().trimmed());
-    }
 }
 
 bool FilterBar::eventFilter(QObject* watched, QEvent* event) {

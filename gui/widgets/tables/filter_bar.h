@@ -11,11 +11,10 @@ class QCompleter;
 class QLabel;
 class QLineEdit;
 class QStringListModel;
-class QToolButton;
 
 namespace swimscope::gui {
 
-/// Filter field above a table, with quick filters, a match count and an error line. It suggests
+/// Filter field above a table, with a match count and an error line. It suggests
 /// completions while the user types; Down in an empty field lists recent filters.
 class FilterBar final : public QFrame {
     Q_OBJECT
@@ -39,12 +38,12 @@ public:
     QStringList history() const { return m_history; }
     void setHistory(const QStringList& filters) { m_history = filters.mid(0, kMaxHistory); }
     void setCountText(const QString& text);
-    /// Adds a checkable chip that puts `filter` into the field.
-    QToolButton* addChip(const QString& objectName, const QString& filter);
-    /// Adds a widget at the right end of the bar.
+    /// Adds a heading with addLeadingWidget().
+    void setTitle(const QString& text);
+    /// Adds a widget at the left, and moves the field to the right end of the bar.
+    void addLeadingWidget(QWidget* tool);
+    /// Adds a widget after the match count.
     void addTrailingWidget(QWidget* tool);
-    /// Returns the layout of the line that contains the field.
-    QBoxLayout& row() { return *m_row; }
     void focusField();
 
 Q_SIGNALS:
@@ -56,7 +55,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void updateChips();
     void showCompletions();
     void showHistory();
     void showPopup(qsizetype from, const QStringList& candidates);
@@ -67,8 +65,8 @@ private:
     QLabel* m_error;
     QLabel* m_count;
     QHBoxLayout* m_row;
-    QHBoxLayout* m_chips;
-    QList<QToolButton*> m_chipButtons;
+    QHBoxLayout* m_leading;
+    QHBoxLayout* m_trailing;
     std::function<FilterFields()> m_fields;
     QCompleter* m_popup;
     QStringListModel* m_candidates;

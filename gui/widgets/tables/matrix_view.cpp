@@ -4,6 +4,7 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QToolTip>
 #include <algorithm>
@@ -19,26 +20,66 @@
 namespace swimscope::gui {
 namespace {
 
-constexpr QSize kMinCellSize{24, 19};
-constexpr int kBreakGap = 10;
-constexpr int kMargin = 14;
-/// Longer row names and slanted headers are elided unless the cells leave space for them.
-constexpr int kBaseNameWidth = 150;
-constexpr int kBaseHeaderWidth = 110;
-/// Column width that has priority over long row names.
-constexpr int kPreferredCellWidth = 48;
-constexpr int kNoteHeight = 17;
-constexpr int kNoteWidth = 64;
-constexpr int kAxisTitleHeight = 18;
-constexpr double kHeaderAngle = 60;
-constexpr int kHeaderMargin = 14;
+constexpr QSize kMinCellSize{21, 20};
+constexpr QSize kMaxCellSize{200, 112};
+constexpr int kBreakGap = 8;
+constexpr int kMargin = 16;
+constexpr int kNamePadding = 14;
+constexpr int kNoteWidth = 96;
+constexpr int kAxisTitleHeight = 22;
+constexpr double kHeaderAngle = 55;
+constexpr int kHeaderPadding = 6;
+constexpr int kMaxHeaderLines = 3;
 /// Maximum number of row or column names whose width is measured to size the margins.
 constexpr int kMeasuredNames = 400;
 
+/// Returns the domain, with its leading dot, if all host names among `labels` have the same one.
+QString findSharedDomain(const QStringList& labels) {
+    static const QRegularExpression kHostName(QStringLiteral(R"(^[^.]+(\..+\.[a-z]+)$)"));
+    QString shared;
+    for (const QString& label : labels) {
+        const QString domain = kHostName.match(label).captured(1);
+        if (shared.isEmpty()) {
+            shared = domain;
+        } else if (!domain.isEmpty() && domain != shared) {
+            return {};
+        }
+    }
+    return shared;
+}
+
+/// Breaks a column header at its separators. Returns no lines if the header does not fit. The last
+/// line is filled first, so that a trailing number stays with its word.
+QStringList wrapMatrixHeader(const QString& label, int columnWidth) {
+    static const QRegularExpression kBreak(QStringLiteral(R"((?<=[-_ ])|(?<=\.)(?=\D)|(?=:))"));
+    const QFontMetrics metrics(fontForRole(FontRole::Small));
+    const int width = columnWidth - kHeaderPadding;
+    QStringList parts = label.split(kBreak);
+    QStringList lines{QString()};
+    while (!parts.isEmpty()) {
+        const QString part = parts.takeLast();
+        if (metrics.horizontalAdvance(part + lines.first()) <= width) {
+            lines.first().prepend(part);
+        } else if (lines.size() < kMaxHeaderLines && metrics.horizontalAdvance(part) <= width) {
+            lines.prepend(part);
+        } else {
+            return {};
+        }
+    }
+    return lines;
+}
+
+/// Sorts the breaks, and removes duplicates and those outside the range from `first` to `last`.
+void normalizeBreaks(std::vector<int>& breaks, int first, int last) {
+    std::ranges::sort(breaks);
+    breaks.erase(std::unique(breaks.begin(), breaks.end()), breaks.end());
+    std::erase_if(breaks, [first, last](int at) { return at < first || at > last; });
+}
+
 }  // namespace
 
-MatrixView::MatrixView(MatrixModel& model, QWidget* parent)
-    : QAbstractScrollArea(parent), m_cells(model), m_selection(&model) {
+MatrixView::MatrixView(const MatrixContent& content, QWidget* parent)
+    : QAbstractScrollArea(parent), m_content(&content) {
     installMatrixAccessible();
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::StrongFocus);
@@ -51,98 +92,115 @@ MatrixView::MatrixView(MatrixModel& model, QWidget* parent)
             qOverload<>(&QWidget::update));
 }
 
-QColor MatrixView::rowNoteColor(int) const {
-    return theme().text2;
-}
-
-void MatrixView::setAxisTitles(const QString& rowTitle, const QString& columnTitle) {
-    m_rows.title = rowTitle;
-    m_columns.title = columnTitle;
-}
-
-void MatrixView::setGroupBreaks(std::vector<int> rowBreaks, std::vector<int> columnBreaks,
-                                int rowGap) {
-    m_rows.breaks = std::move(rowBreaks);
-    m_rows.gap = std::max(rowGap, kBreakGap);
-    m_columns.breaks = std::move(columnBreaks);
-    m_columns.gap = kBreakGap;
+void MatrixView::setContent(const MatrixContent& content) {
+    if (hasSelection()) {
+        m_selection =
+            content.model().findCell(rowName(selectedRow()), columnName(selectedColumn()));
+    }
+    m_content = &content;
+    rebuild();
+    if (hasSelection()) {
+        scrollToCell(selectedRow(), selectedColumn());
+    }
 }
 
 void MatrixView::rebuild() {
+    m_structure = m_content->structure();
+    m_rows.breaks = m_structure.rowBreaks;
+    m_columns.breaks = m_structure.columnBreaks;
+    for (const auto& [cells, title] : std::as_const(m_structure.blocks)) {
+        m_rows.breaks.insert(m_rows.breaks.end(), {cells.top(), cells.bottom() + 1});
+        m_columns.breaks.insert(m_columns.breaks.end(), {cells.left(), cells.right() + 1});
+    }
+    // The title of a block is drawn in the gap above it.
+    const bool hasTitles = !m_structure.blocks.isEmpty();
+    normalizeBreaks(m_rows.breaks, hasTitles ? 0 : 1, rows() - 1);
+    normalizeBreaks(m_columns.breaks, 1, columns() - 1);
+    m_rows.gap = hasTitles ? scaled(kAxisTitleHeight) : kBreakGap;
+    m_columns.gap = kBreakGap;
+
+    QStringList labels;
+    for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
+        labels << m_content->label(columnName(column));
+    }
+    m_sharedDomain = findSharedDomain(labels);
     updateMetrics();
-    m_hovered = {-1, -1};
     updateScrollRanges();
     updateAccessibleDescription();
     viewport()->update();
 }
 
+QString MatrixView::shortLabel(const NodeName& name) const {
+    const QString label = m_content->label(name);
+    return label.endsWith(m_sharedDomain) ? label.chopped(m_sharedDomain.size()) : label;
+}
+
 void MatrixView::updateMetrics() {
-    const QFontMetrics body(fontForRole(FontRole::BodyStrong));
+    const QFontMetrics body(fontForRole(FontRole::Body));
     const QFontMetrics small(fontForRole(FontRole::Small));
-    int name = small.horizontalAdvance(columnNoteTitle());
-    int note = 0;
+    // The size without scroll bars, so that a scroll bar cannot change the margins that caused it.
+    const QSize space = maximumViewportSize();
+    int name = body.horizontalAdvance(m_structure.rowTitle);
+    m_margins.notes = scaled(kNoteWidth);
     for (int row = 0; row < std::min(rows(), kMeasuredNames); ++row) {
-        name = std::max(name, body.horizontalAdvance(rowName(row).escaped()));
-        note = std::max(note, small.horizontalAdvance(rowNote(row)));
+        name = std::max(name, body.horizontalAdvance(shortLabel(rowName(row))));
+        m_margins.notes =
+            std::max(m_margins.notes, small.horizontalAdvance(m_content->rowNote(row).text) +
+                                          kNamePadding + kHeaderPadding);
     }
-    int header = 0;
-    for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
-        header = std::max(header, body.horizontalAdvance(columnName(column).escaped()));
-    }
-    m_margins.notes = rowNoteTitle().isEmpty() ? 0 : std::max(note + 16, scaled(kNoteWidth));
+    m_margins.names = std::min(name + 1, space.width() / 3) + kNamePadding;
 
     const auto fitPitch = [](int available, const Axis& axis, int count, int minimum, int maximum) {
         const int gaps = static_cast<int>(axis.breaks.size()) * axis.gap;
-        return std::clamp((available - gaps) / std::max(count, 1), minimum,
-                          std::max(minimum, maximum));
+        return std::max(minimum, std::min((available - gaps) / std::max(count, 1), maximum));
     };
-    const QSize minimum{scaled(kMinCellSize.width()), scaled(kMinCellSize.height())};
-    const QSize maximum{scaled(maxCellSize().width()), scaled(maxCellSize().height())};
-    // The size without scroll bars, so that a scroll bar cannot change the margins that caused it.
-    const QSize maxViewport = maximumViewportSize().shrunkBy({kMargin, kMargin, kMargin, kMargin});
-    const int freeWidth =
-        maxViewport.width() - m_margins.notes - columns() * scaled(kPreferredCellWidth);
-    m_margins.names = std::min(
-        name + 12, std::max(scaled(kBaseNameWidth), std::min(freeWidth, maxViewport.width() / 2)));
-    const int availableWidth = viewport()->width() - gridOrigin().x() - kMargin - m_margins.notes;
-    m_columns.pitch =
-        fitPitch(availableWidth, m_columns, columns(), minimum.width(),
-                 maximum.isEmpty() ? 0 : std::max(maximum.width(), header + kHeaderMargin));
-    m_margins.upright = header + kHeaderMargin <= m_columns.pitch;
-    m_margins.headers = body.height() + 2;
-    if (!m_margins.upright) {
-        m_rows.pitch = std::max(minimum.height(), maximum.height());
-        const int freeHeight = maxViewport.height() - gridOrigin().y() - m_rows.offsetOf(rows());
-        m_margins.headerLength = std::min(
-            header + 1,
-            std::max(scaled(kBaseHeaderWidth), std::min(freeHeight, maxViewport.height() / 2)));
-        m_margins.headers +=
-            static_cast<int>(m_margins.headerLength * std::sin(kHeaderAngle * M_PI / 180));
-        m_columns.pitch = fitPitch(availableWidth - m_margins.overhang(), m_columns, columns(),
-                                   minimum.width(), maximum.width());
+    const auto fitColumns = [&](int overhang) {
+        m_columns.pitch = fitPitch(
+            space.width() - gridOrigin().x() - kMargin - m_margins.notes - overhang, m_columns,
+            columns(), scaled(kMinCellSize.width()), scaled(kMaxCellSize.width()));
+    };
+    fitColumns(0);
+    int header = 0;
+    qsizetype lineCount = 1;
+    m_margins.upright = columns() <= kMeasuredNames;
+    for (int column = 0; column < std::min(columns(), kMeasuredNames); ++column) {
+        const QString label = shortLabel(columnName(column));
+        header = std::max(header, small.horizontalAdvance(label));
+        if (m_margins.upright) {
+            const QStringList lines = wrapMatrixHeader(label, m_columns.pitch);
+            m_margins.upright = !lines.isEmpty();
+            lineCount = std::max(lineCount, lines.size());
+        }
     }
-    const int availableHeight = viewport()->height() - gridOrigin().y() - kMargin;
-    m_rows.pitch = fitPitch(availableHeight, m_rows, rows(), minimum.height(), maximum.height());
+    m_margins.headers = static_cast<int>(lineCount) * small.height();
+    if (!m_margins.upright) {
+        m_margins.headerLength = std::min(header + 1, space.height() / 2);
+        m_margins.headers =
+            small.height() / 2 +
+            static_cast<int>(m_margins.headerLength * std::sin(kHeaderAngle * M_PI / 180));
+        fitColumns(m_margins.overhang());
+    }
+    m_rows.pitch = fitPitch(viewport()->height() - gridOrigin().y() - kBreakGap, m_rows, rows(),
+                            scaled(kMinCellSize.height()),
+                            std::min(scaled(kMaxCellSize.height()), m_columns.pitch * 3 / 5));
 }
 
 int MatrixView::Margins::overhang() const {
-    return upright ? 0 : std::max(0, headers * 6 / 10 - notes);
+    return upright
+               ? 0
+               : std::max(0, static_cast<int>(headerLength * std::cos(kHeaderAngle * M_PI / 180)) -
+                                 notes);
 }
 
 QPoint MatrixView::gridOrigin() const {
-    const int note = columnNoteTitle().isEmpty() ? 4 : scaled(kNoteHeight);
-    return {kMargin + m_rows.titleHeight() + m_margins.names,
-            kMargin + m_columns.titleHeight() + m_margins.headers + note};
+    return {kMargin + m_margins.names,
+            scaled(kAxisTitleHeight) + m_margins.headers + kHeaderPadding};
 }
 
 QRect MatrixView::cellsArea() const {
     const QPoint start = gridOrigin();
     return {start.x() - 3, start.y() - 3, viewport()->width() - start.x() + 3 - m_margins.notes,
             viewport()->height() - start.y() + 3};
-}
-
-int MatrixView::Axis::titleHeight() const {
-    return title.isEmpty() ? 0 : scaled(kAxisTitleHeight);
 }
 
 int MatrixView::Axis::offsetOf(int index) const {
@@ -189,7 +247,7 @@ QPoint MatrixView::cellAt(const QPoint& pos) const {
 void MatrixView::updateScrollRanges() {
     const QSize size = cellSize();
     const int wide = m_columns.offsetOf(columns());
-    const int high = m_rows.offsetOf(rows()) + kMargin;
+    const int high = m_rows.offsetOf(rows()) + kBreakGap;
     const QRect area = cellsArea();
     const int availableWidth = area.width() - 3;
     const int availableHeight = area.height() - 3;
@@ -223,29 +281,36 @@ QRect MatrixView::visibleCells() const {
 void MatrixView::paintEvent(QPaintEvent*) {
     QPainter painter(viewport());
     painter.fillRect(viewport()->rect(), theme().surface);
+    const bool showsFocus = hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange);
+    const auto paintFocus = [&painter](const QRect& rect) {
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(QPen(theme().focus, 1, Qt::DotLine));
+        painter.drawRect(rect.adjusted(0, 0, -1, -1));
+    };
     if (rows() == 0 || columns() == 0) {
+        if (showsFocus) {
+            paintFocus(viewport()->rect());
+        }
         return;
     }
     const QRect area = cellsArea();
     const QRect visible = visibleCells();
-    paintHighlightBands(painter);
     painter.save();
     painter.setClipRect(area);
     for (int row = visible.top(); row <= visible.bottom(); ++row) {
         for (int column = visible.left(); column <= visible.right(); ++column) {
-            paintCell(painter, cellRect(row, column), row, column);
+            paintMatrixTile(painter, cellRect(row, column).adjusted(1, 1, -1, -1),
+                            m_content->tile(row, column));
         }
     }
-    paintOverlay(painter);
+    paintBlocks(painter);
     if (hasSelection()) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(theme().focus, hasFocus() ? 2 : 1.5));
-        painter.drawRoundedRect(QRectF(cellRect(selectedRow(), selectedColumn())), 3, 3);
-    } else if (hasFocus()) {
-        painter.setBrush(Qt::NoBrush);
-        painter.setPen(QPen(theme().focus, 1, Qt::DotLine));
-        painter.drawRect(cellRect(visible.top(), visible.left()).adjusted(0, 0, -1, -1));
+        painter.drawRoundedRect(QRectF(cellRect(selectedRow(), selectedColumn())), 5, 5);
+    } else if (showsFocus) {
+        paintFocus(cellRect(visible.top(), visible.left()));
     }
     painter.restore();
     paintRowNames(painter, visible.top(), visible.bottom());
@@ -255,45 +320,47 @@ void MatrixView::paintEvent(QPaintEvent*) {
 
 void MatrixView::paintAxisTitles(QPainter& painter) const {
     const QRect cells = cellRect(0, 0).united(cellRect(rows() - 1, columns() - 1)) & cellsArea();
-    constexpr int kFlags = Qt::AlignCenter | Qt::TextDontClip;
-    painter.save();
     painter.setFont(fontForRole(FontRole::SmallStrong));
     painter.setPen(theme().text2);
-    painter.drawText(QRect(cells.left(), kMargin / 2, cells.width(), m_columns.titleHeight()),
-                     kFlags, m_columns.title);
-    painter.translate(QPoint(kMargin / 2, cells.bottom()));
-    painter.rotate(-90);
-    painter.drawText(QRect(0, 0, cells.height(), m_rows.titleHeight()), kFlags, m_rows.title);
-    painter.restore();
+    painter.drawText(QRect(cells.left(), 0, cells.width(), scaled(kAxisTitleHeight)),
+                     Qt::AlignCenter | Qt::TextDontClip, m_structure.columnTitle);
+    const int baseline = gridOrigin().y() - kHeaderPadding - painter.fontMetrics().descent();
+    painter.drawText(kMargin, baseline, m_structure.rowTitle);
+    painter.drawText(cells.right() + kNamePadding, baseline, m_structure.noteTitle);
+
+    // The rules show that the title applies to all columns.
+    const int rule =
+        (cells.width() - painter.fontMetrics().horizontalAdvance(m_structure.columnTitle)) / 2 -
+        kBreakGap;
+    if (rule > 0) {
+        const int y = scaled(kAxisTitleHeight) / 2;
+        painter.fillRect(cells.left(), y, rule, 1, theme().border);
+        painter.fillRect(cells.right() - rule, y, rule, 1, theme().border);
+    }
 }
 
-void MatrixView::paintHighlightBands(QPainter& painter) const {
-    const QPoint at = m_hovered.x() >= 0 ? m_hovered : QPoint(selectedColumn(), selectedRow());
-    if (at.x() < 0) {
-        return;
+void MatrixView::paintBlocks(QPainter& painter) const {
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setBrush(Qt::NoBrush);
+    painter.setFont(fontForRole(FontRole::SmallStrong));
+    painter.setPen(theme().text2);
+    for (const auto& [cells, title] : m_structure.blocks) {
+        const QRect box =
+            cellRect(cells.top(), cells.left()) | cellRect(cells.bottom(), cells.right());
+        painter.drawRoundedRect(QRectF(box).adjusted(-1.5, -1.5, 1.5, 1.5), 6, 6);
+        // The title of a narrow block extends to the left, so that it stays above the cells.
+        const int width = painter.fontMetrics().horizontalAdvance(title);
+        const int left = std::max(cellRect(0, 0).left(), std::min(box.left(), box.right() - width));
+        painter.drawText(left, box.top() - kHeaderPadding, title);
     }
-    const QRect cell = cellRect(at.y(), at.x());
-    const QRect area = cellsArea();
-    const QRect last = cellRect(rows() - 1, columns() - 1);
-    const int right = std::min(last.right() + m_margins.notes, viewport()->width());
-    if (cell.bottom() >= area.top()) {
-        painter.fillRect(
-            QRect(QPoint(kMargin / 2 + m_rows.titleHeight(), std::max(cell.top(), area.top())),
-                  QPoint(right, cell.bottom())),
-            theme().band);
-    }
-    if (cell.right() >= area.left() && cell.left() <= area.right()) {
-        painter.fillRect(QRect(QPoint(std::max(cell.left(), area.left()), area.top() - kNoteHeight),
-                               QPoint(cell.right(), std::min(last.bottom(), area.bottom()))),
-                         theme().band);
-    }
+    painter.restore();
 }
 
 void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
     const QRect area = cellsArea();
-    const QRect lastCell = cellRect(0, columns() - 1);
-    const int nameLeft = kMargin + m_rows.titleHeight();
-    const int noteLeft = std::min(lastCell.right() + 4, area.right());
+    const int nameWidth = m_margins.names - kNamePadding;
+    const int noteLeft = std::min(cellRect(0, columns() - 1).right(), area.right()) + kNamePadding;
     painter.save();
     painter.setClipRect(QRect(0, area.top(), viewport()->width(), area.height()));
     for (int row = first; row <= last; ++row) {
@@ -301,66 +368,45 @@ void MatrixView::paintRowNames(QPainter& painter, int first, int last) const {
         if (cell.top() > area.bottom()) {
             break;
         }
-        const bool strong = row == selectedRow() || row == m_hovered.y();
-        const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
-        painter.setFont(font);
-        painter.setPen(theme().text);
-        painter.drawText(QRect(nameLeft, cell.top(), m_margins.names - 8, cell.height()),
-                         Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
-                         elideMiddle(rowName(row).escaped(), font, m_margins.names - 8));
-        if (m_margins.notes > 0) {
-            painter.setFont(fontForRole(FontRole::Small));
-            painter.setPen(rowNoteColor(row));
-            painter.drawText(QRect(noteLeft, cell.top(), m_margins.notes - 8, cell.height()),
-                             Qt::AlignRight | Qt::AlignVCenter, rowNote(row));
-        }
+        const bool isCurrent = row == selectedRow() || row == m_hovered.y();
+        painter.setFont(fontForRole(FontRole::Body));
+        painter.setPen(isCurrent ? theme().link : theme().text);
+        painter.drawText(QRect(kMargin, cell.top(), nameWidth, cell.height()),
+                         Qt::AlignVCenter | Qt::TextSingleLine,
+                         elideMiddle(shortLabel(rowName(row)), painter.font(), nameWidth));
+        const MatrixContent::Note note = m_content->rowNote(row);
+        painter.setFont(fontForRole(FontRole::Small));
+        painter.setPen(note.color);
+        painter.drawText(QRect(noteLeft, cell.top(), m_margins.notes, cell.height()),
+                         Qt::AlignVCenter, note.text);
     }
     painter.restore();
-    painter.setFont(fontForRole(FontRole::Small));
-    painter.setPen(theme().text2);
-    const int line = gridOrigin().y() - scaled(kNoteHeight) - 2;
-    painter.drawText(QRect(nameLeft, line, m_margins.names - 8, scaled(kNoteHeight)),
-                     Qt::AlignRight | Qt::AlignVCenter, columnNoteTitle());
-    painter.drawText(QRect(noteLeft, line, m_margins.notes - 8, scaled(kNoteHeight)),
-                     Qt::AlignRight | Qt::AlignVCenter, rowNoteTitle());
 }
 
 void MatrixView::paintColumnHeaders(QPainter& painter, int first, int last) const {
     const QRect area = cellsArea();
-    const int note = columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight);
-    painter.save();
-    painter.setClipRect(QRect(area.left(), 0, viewport()->width() - area.left(), gridOrigin().y()));
-    painter.setRenderHint(QPainter::TextAntialiasing);
+    const int bottom = gridOrigin().y() - kHeaderPadding;
+    painter.setFont(fontForRole(FontRole::Small));
     for (int column = first; column <= last; ++column) {
         const QRect cell = cellRect(0, column);
-        const bool strong = column == selectedColumn() || column == m_hovered.x();
-        const QFont font = fontForRole(strong ? FontRole::BodyStrong : FontRole::Body);
-        if (cell.center().x() > area.right()) {
-            break;
+        if (cell.center().x() < area.left() || cell.right() > area.right()) {
+            continue;
         }
-        if (note > 0) {
-            painter.setFont(fontForRole(FontRole::Tiny));
-            painter.setPen(theme().text2);
-            painter.drawText(
-                QRect(cell.left() - 4, gridOrigin().y() - note - 2, cell.width() + 8, note),
-                Qt::AlignCenter, columnNote(column));
-        }
-        painter.setFont(font);
-        painter.setPen(strong ? theme().text : theme().text2);
+        const bool isCurrent = column == selectedColumn() || column == m_hovered.x();
+        const QString label = shortLabel(columnName(column));
+        painter.setPen(isCurrent ? theme().link : theme().text);
         if (m_margins.upright) {
-            painter.drawText(QRect(cell.left(), kMargin + m_columns.titleHeight(), cell.width(),
-                                   m_margins.headers),
-                             Qt::AlignCenter | Qt::TextSingleLine, columnName(column).escaped());
+            painter.drawText(QRect(cell.left(), 0, cell.width(), bottom),
+                             Qt::AlignHCenter | Qt::AlignBottom,
+                             wrapMatrixHeader(label, cell.width()).join(u'\n'));
             continue;
         }
         painter.save();
-        painter.translate(cell.center().x() + 4, gridOrigin().y() - note - 5);
+        painter.translate(cell.center().x() + 2, bottom);
         painter.rotate(-kHeaderAngle);
-        painter.drawText(0, 0,
-                         elideMiddle(columnName(column).escaped(), font, m_margins.headerLength));
+        painter.drawText(0, 0, elideMiddle(label, painter.font(), m_margins.headerLength));
         painter.restore();
     }
-    painter.restore();
 }
 
 /// Returns the full, unelided row or column name at `pos`, or an empty string if there is none.
@@ -375,7 +421,7 @@ QString MatrixView::nameAt(const QPoint& pos) const {
         return {};
     }
     // A slanted header is offset horizontally from its column.
-    const int footer = gridOrigin().y() - (columnNoteTitle().isEmpty() ? 0 : scaled(kNoteHeight));
+    const int footer = gridOrigin().y() - kHeaderPadding;
     const double overhang =
         m_margins.upright ? 0 : (footer - pos.y()) / std::tan(kHeaderAngle * M_PI / 180);
     const int column = m_columns.indexAt(inCells.x() - static_cast<int>(overhang), columns());
@@ -390,8 +436,8 @@ QVariant MatrixView::inputMethodQuery(Qt::InputMethodQuery query) const {
 
 void MatrixView::moveSelection(int row, int column) {
     if (rows() > 0 && columns() > 0) {
-        selectCell(
-            m_cells.index(std::clamp(row, 0, rows() - 1), std::clamp(column, 0, columns() - 1)));
+        selectCell(m_content->model().index(std::clamp(row, 0, rows() - 1),
+                                            std::clamp(column, 0, columns() - 1)));
     }
 }
 
@@ -399,7 +445,8 @@ void MatrixView::selectCell(const QModelIndex& cell) {
     if (!cell.isValid()) {
         return;
     }
-    m_selection.setCurrentIndex(cell, QItemSelectionModel::NoUpdate);
+    m_selection = cell;
+    m_hovered = {-1, -1};
     updateAccessibleDescription();
     viewport()->update();
     scrollToCell(selectedRow(), selectedColumn());
@@ -411,6 +458,12 @@ void MatrixView::selectCell(const QModelIndex& cell) {
         QAccessible::updateAccessibility(&event);
     }
     Q_EMIT cellSelected();
+}
+
+void MatrixView::clearSelection() {
+    m_selection = QModelIndex();
+    updateAccessibleDescription();
+    viewport()->update();
 }
 
 void MatrixView::scrollToCell(int row, int column) {
@@ -429,7 +482,14 @@ void MatrixView::scrollToCell(int row, int column) {
 
 void MatrixView::mousePressEvent(QMouseEvent* event) {
     const QPoint at = cellAt(event->pos());
-    selectCell(m_cells.index(at.y(), at.x()));
+    selectCell(m_content->model().index(at.y(), at.x()));
+}
+
+void MatrixView::mouseDoubleClickEvent(QMouseEvent* event) {
+    mousePressEvent(event);
+    if (cellAt(event->pos()).x() >= 0) {
+        Q_EMIT cellActivated();
+    }
 }
 
 void MatrixView::mouseMoveEvent(QMouseEvent* event) {
@@ -469,6 +529,12 @@ void MatrixView::keyPressEvent(QKeyEvent* event) {
             return;
         case Qt::Key_PageDown:
             moveSelection(row + page, column);
+            return;
+        case Qt::Key_Return:
+        case Qt::Key_Enter:
+            if (hasSelection()) {
+                Q_EMIT cellActivated();
+            }
             return;
         default:
             QAbstractScrollArea::keyPressEvent(event);

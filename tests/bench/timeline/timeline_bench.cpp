@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/models/status/findings_model.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
@@ -66,7 +67,8 @@ int main(int argc, char** argv) {
     const QApplication application(argc, argv);
     gui::ThemeNotifier::instance().apply(gui::ThemeChoice::Light);
     gui::HistoryModel history;
-    gui::TimelinePage page(history);
+    gui::FindingsModel findings;
+    gui::TimelinePage page(history, findings);
     makeDay().load(history);
     page.resize(1272, 700);
     page.show();

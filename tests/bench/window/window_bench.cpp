@@ -100,7 +100,7 @@ void runEventLoop(std::chrono::milliseconds duration) {
     loop.exec();
 }
 
-void measure(const Capture& capture, gui::SideBar::View page, const char* name) {
+void measure(const Capture& capture, gui::Tab page, const char* name) {
     base::Duration sessionCost{};
     gui::test::WindowFixture fixture([&](const gui::ConnectionSettings&) {
         return std::unique_ptr<session::Session>(
@@ -111,7 +111,7 @@ void measure(const Capture& capture, gui::SideBar::View page, const char* name) 
     settings.seeds = {"127.0.0.1"};
     fixture.window->resize(1440, 900);
     base::check(fixture.window->startSession(settings).isEmpty());
-    fixture.window->showView(page);
+    fixture.window->showTab(page);
     runEventLoop(kSettleTime);
 
     // A pause is the CPU time of one iteration of the event loop, so other load has no effect.
@@ -146,9 +146,9 @@ int main(int argc, char** argv) {
     gui::ThemeNotifier::instance().apply(gui::ThemeChoice::Light);
     for (const bool hasTrouble : {false, true}) {
         const Capture capture = simulate(nodes, hasTrouble);
-        measure(capture, gui::SideBar::Timeline, "Timeline");
-        measure(capture, gui::SideBar::Cluster, "Cluster");
-        measure(capture, gui::SideBar::MemberViews, "Member views");
+        measure(capture, gui::Tab::Timeline, "Timeline");
+        measure(capture, gui::Tab::Cluster, "Cluster");
+        measure(capture, gui::Tab::Compare, "Compare");
     }
     std::puts("Goals: 5% of a core when healthy, and pauses of at most 100 ms");
 }

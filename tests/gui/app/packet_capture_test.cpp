@@ -38,7 +38,7 @@ class PacketCaptureTest : public QObject {
     }
     /// Opens the page, and returns the number of rows that match `filter`.
     int countRows(const QString& filter = {}) const {
-        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->window->showTab(Tab::Packets);
         m_fixture->find<FilterBar>("packetFilterBar").setText(filter);
         return packets().rowCount();
     }
@@ -185,9 +185,9 @@ private Q_SLOTS:
         connectTo(AccessMode::Observe);
         QVERIFY(countRows("type:push/pull dir:in") > 0);
         auto& tree = m_fixture->find<QTreeWidget>("packetTree");
-        QVERIFY(tree.isHidden());
+        QVERIFY(!tree.isEnabled());
         m_fixture->find<QTableView>("packetTable").selectRow(0);
-        QVERIFY(!tree.isHidden());
+        QVERIFY(tree.isEnabled());
         tree.setCurrentItem(
             tree.findItems("Incarnation", Qt::MatchStartsWith | Qt::MatchRecursive).last());
         const auto selections = m_fixture->find<QPlainTextEdit>("packetBytes").extraSelections();

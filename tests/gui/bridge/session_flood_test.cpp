@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "gui/bridge/session_bridge.h"
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/test_program.h"
@@ -26,7 +27,9 @@ class SessionFloodTest : public QObject {
     Script m_script;
     std::unique_ptr<SessionBridge> m_bridge;
 
-    int messageCount() const { return m_bridge->console().unreadCount(); }
+    int messageCount() const {
+        return static_cast<int>(test::listMessages(m_bridge->console(), ConsoleRow::Kind).size());
+    }
 
 private Q_SLOTS:
     void init() {

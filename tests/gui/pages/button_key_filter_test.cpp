@@ -11,7 +11,6 @@
 #include <QtTest>
 
 #include "gui/pages/connect/mode_selector.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/widget_kit.h"
 #include "tests/gui/support/test_program.h"
 
@@ -110,19 +109,6 @@ private Q_SLOTS:
         QCOMPARE(focused(), QStringLiteral("modeJoin"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab, Qt::ShiftModifier);
         QCOMPARE(focused(), QStringLiteral("before"));
-    }
-
-    void arrowKeysSelectPage() {
-        SideBar sideBar;
-        QSignalSpy selected(&sideBar, &SideBar::viewSelected);
-        sideBar.setView(SideBar::State);
-        open(sideBar);
-        sideBar.findChild<QWidget*>("sideBarConnectivity")->setFocus();
-        sideBar.findChild<QWidget*>("sideBarCluster")->setFocus(Qt::TabFocusReason);
-        QCOMPARE(focused(), QStringLiteral("sideBarState"));
-        press(Qt::Key_Down);
-        QCOMPARE(sideBar.view(), int(SideBar::Packets));
-        QCOMPARE(selected.count(), 1);
     }
 };
 

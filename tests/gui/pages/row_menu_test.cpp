@@ -16,7 +16,6 @@
 #include "gui/models/status/session_status.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "tests/gui/support/context_menu.h"
@@ -59,7 +58,6 @@ private Q_SLOTS:
         m_builder = EventBuilder();
         m_window->status.apply(m_builder.started("me").take());
         m_window->pages.resize(1100, 500);
-        m_window->pages.setCurrentIndex(SideBar::Cluster);
         m_window->pages.show();
         m_window->pages.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_window->pages, kTimeoutMs));

@@ -1,12 +1,14 @@
 #pragma once
 
-#include "gui/models/common/matrix_model.h"
+#include <set>
+
 #include "gui/models/common/node_name.h"
+#include "gui/widgets/tables/matrix_view.h"
 
 namespace swimscope::gui::test {
 
-/// Matrix of `edge` by `edge` cells with numbered names.
-class SquareModel final : public MatrixModel {
+/// Matrix of `edge` by `edge` cells with numbered names. It records which cells were painted.
+class SquareModel final : public MatrixModel, public MatrixContent {
 public:
     explicit SquareModel(int edge) : m_edge(edge) {}
     int rowCount(const QModelIndex& = {}) const override { return m_edge; }
@@ -19,6 +21,20 @@ public:
     }
     QModelIndex findCell(const NodeName&, const NodeName&) const override { return {}; }
 
+    const MatrixModel& model() const override { return *this; }
+    Structure structure() const override { return {.rowBreaks = breaks, .columnBreaks = breaks}; }
+    MatrixTile tile(int row, int column) const override {
+        painted.insert({row, column});
+        return {.glyph = Glyph::Alive};
+    }
+    QString cellText(int row, int column) const override {
+        return QStringLiteral("%1 about %2").arg(column).arg(row);
+    }
+    QString label(const NodeName& name) const override { return name.escaped(); }
+    Note rowNote(int) const override { return {}; }
+
+    std::vector<int> breaks;
+    mutable std::set<std::pair<int, int>> painted;
     QString rowPrefix = "row-";
     QString columnPrefix = "head-";
 

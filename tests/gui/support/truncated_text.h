@@ -15,7 +15,6 @@
 #include <QToolTip>
 
 #include "gui/models/logs/console_model.h"
-#include "gui/models/logs/recipient_table_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/painted_text.h"
 
@@ -142,7 +141,6 @@ enum class Tooltips { Allowed, NotAllowed, AllowedForShortText };
 inline bool isInStretchColumn(const QWidget& widget, const PaintedText& line) {
     static const QHash<QString, QList<int>> columns{
         {"messageTable", {ConsoleRow::Node, ConsoleRow::Note, ConsoleRow::Detail}},
-        {"recipientTable", {RecipientTableModel::Evidence}},
         {"nodeTable", {NodeTableModel::SuspectedBy, NodeTableModel::Tags}}};
     const auto* table = qobject_cast<const QTableView*>(widget.parentWidget());
     if (table == nullptr || table->viewport() != &widget) {
@@ -198,7 +196,10 @@ inline QStringList findTruncatedText(QWidget& root, Tooltips tooltips = Tooltips
             // The notice bar has one line for text of any length.
             const bool isNotice =
                 widget->objectName() == "headlineBar" || widget->objectName() == "bannerText";
-            const bool isFreeText = (whole && isNotice) || isInStretchColumn(*widget, line);
+            // The title above this combo box has the whole text.
+            const bool isRepeated = widget->objectName() == "incidentFindings";
+            const bool isFreeText =
+                (whole && (isNotice || isRepeated)) || isInStretchColumn(*widget, line);
             const bool mayBeElided = isFreeText || tooltips == Tooltips::AllowedForShortText ||
                                      !mustBeComplete(*widget, visible.center().toPoint());
             if (tooltips != Tooltips::NotAllowed

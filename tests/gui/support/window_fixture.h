@@ -13,7 +13,8 @@
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
-#include "gui/pages/frame/side_bar.h"
+#include "gui/pages/compare/compare_page.h"
+#include "gui/pages/frame/session_pages.h"
 #include "gui/widgets/banner.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/fake_keyring.h"
@@ -129,6 +130,20 @@ public:
     template <typename Widget>
     Widget& find(const char* name) const {
         return *window->findChild<Widget*>(QLatin1String(name));
+    }
+    /// Shows each tab and each view of the Compare tab, and calls `check` with its name.
+    void visitPages(const std::function<void(const QString&)>& check) const {
+        using enum ComparePage::View;
+        SessionPages& pages = find<SessionPages>("sessionPages");
+        for (const Tab tab : {Tab::Cluster, Tab::Timeline, Tab::Packets}) {
+            window->showTab(tab);
+            check(pages.currentPage().objectName());
+        }
+        window->showTab(Tab::Compare);
+        for (const auto view : {ApplicationState, Metadata, Links, States}) {
+            pages.compare().setView(view);
+            check(QStringLiteral("compare view %1").arg(static_cast<int>(view)));
+        }
     }
     const Banner::Message& bannerMessage(const char* name = "connectionBanner") const {
         return find<Banner>(name).message();

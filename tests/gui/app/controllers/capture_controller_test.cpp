@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMimeData>
+#include <QTabBar>
 #include <QTableView>
 #include <QToolButton>
 
@@ -118,8 +119,8 @@ private Q_SLOTS:
         ConsoleModel& console = m_fixture->bridge->console();
         console.setFilter("node:n3 \"by n1\"");
         QCOMPARE(console.rowCount(), 1);
-        QTRY_VERIFY(isShown("showRoutine"));
-        m_fixture->find<QToolButton>("showRoutine").click();
+        QTRY_VERIFY(isShown("consoleGroups"));
+        m_fixture->action("showRoutine").trigger();
         console.setFilter("node:n3 \"by n2\"");
         QCOMPARE(console.rowCount(), 1);
         QCOMPARE(nodes.record("n3")->suspecterNames(), (NodeNames{"n1", "n2"}));
@@ -128,13 +129,15 @@ private Q_SLOTS:
     void hidesWhatOnlyASessionOffers() {
         m_fixture->window->resize(1280, 900);
         const auto expectOffered = [this](bool isOffered) {
-            for (const char* name :
-                 {"sideBarTimeline", "sideBarFindings", "sideBarMemberViews", "sideBarConnectivity",
-                  "sideBarState", "headlineBar", "modeSwitch", "actionDisconnectButton",
-                  "clusterSummaryLine", "showFindings"}) {
+            for (const char* name : {"headlineBar", "modeSwitch", "actionDisconnectButton"}) {
                 QTRY_VERIFY2(isShown(name) == isOffered, name);
             }
             QCOMPARE(m_fixture->window->findChild<MessageComposer*>()->isVisible(), isOffered);
+            for (const Tab tab : {Tab::Timeline, Tab::Compare}) {
+                QCOMPARE(m_fixture->find<QTabBar>("pageTabs").isTabVisible(static_cast<int>(tab)),
+                         isOffered);
+            }
+            QCOMPARE(m_fixture->action("showFindings").isVisible(), isOffered);
             QCOMPARE(m_fixture->action("actionView2").isEnabled(), isOffered);
             QCOMPARE(m_fixture->find<QTableView>("nodeTable").isColumnHidden(NodeTableModel::Rtt),
                      !isOffered);
@@ -199,7 +202,7 @@ private Q_SLOTS:
     void countsTheDiscardedPackets() {
         open(saveCapture(makeGossip().repeated(1000)));
         QVERIFY(waitFor(State::Complete));
-        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->window->showTab(Tab::Packets);
         const QString discarded = QLocale().toString(60'000 - countPackets());
         QVERIFY(m_fixture->find<QLabel>("packetScope").text().contains(": " + discarded));
     }

@@ -217,7 +217,7 @@ private Q_SLOTS:
     void wrongAddressIsCorrectedInTheBanner() {
         observe(spareAddress(1));
         QVERIFY(advanceToFailure());
-        m_fixture->window->showView(SideBar::Timeline);
+        m_fixture->window->showTab(Tab::Timeline);
         for (const char* name : {"headlineBar", "bannerDetails", "timelineExport"}) {
             QVERIFY2(!m_fixture->find<QWidget>(name).isVisible(), name);
         }
@@ -234,7 +234,7 @@ private Q_SLOTS:
         editor.selectAll();
         QTest::keyClicks(&editor, spareAddress(2) + '\r');
         verifyPeerIsPolled();
-        m_fixture->window->showView(SideBar::Timeline);
+        m_fixture->window->showTab(Tab::Timeline);
         QVERIFY(!strip().isVisible() && m_fixture->find<QWidget>("timelineExport").isVisible());
         QVERIFY(hasRecentClusters());
     }
@@ -264,18 +264,20 @@ private Q_SLOTS:
         verifyPeerIsPolled();
         QCOMPARE(editor.text(), QString());
 
-        m_fixture->window->showView(SideBar::State);
+        m_fixture->window->showTab(Tab::Compare);
         HistoryModel& history = m_fixture->bridge->history();
         QVERIFY(history.info().extent.has_value());
         history.seek(history.info().extent->from);
         m_fixture->cluster.drain();
         QVERIFY(m_fixture->bridge->status().clock().isReplaying());
         disconnectFromPeer();
+        // The replay marker has the row.
+        m_fixture->find<QAbstractButton>("noticeToggle").click();
         QVERIFY(strip().isVisible());
         QCOMPARE(labelText("statusCluster"), QString());
         press(strip(), "reconnectButton");
         verifyPeerIsPolled();
-        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(), SideBar::State);
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentTab(), Tab::Compare);
         disconnectFromPeer();
         auto& recent = m_fixture->find<QMenu>("recentMenu");
         Q_EMIT recent.aboutToShow();

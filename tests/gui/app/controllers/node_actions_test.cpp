@@ -44,6 +44,7 @@ class NodeActionsTest : public QObject {
 private Q_SLOTS:
     void init() {
         m_app = std::make_unique<WindowFixture>();
+        m_app->window->resize(1280, 720);
         QCOMPARE(m_app->joinDemo(), kDemoMembers);
     }
     void cleanup() { m_app.reset(); }
@@ -60,12 +61,12 @@ private Q_SLOTS:
         QVERIFY(label("pingResult").contains("No response from " + peer.escaped()));
         select("scope");
         QCOMPARE(label("pingResult"), QString());
-        QVERIFY(button("pingButton").isHidden() && button("messageButton").isHidden());
+        QVERIFY(!button("pingButton").isVisible() && !button("messageButton").isVisible());
     }
 
     void showsPingResultInToolTipWithoutDetails() {
         select(m_app->peer());
-        m_app->window->showView(SideBar::MemberViews);
+        m_app->action("actionInspector").trigger();
         m_app->action("actionPing").trigger();
         m_app->advance();
         QVERIFY(QToolTip::text().contains("Ack from"));
@@ -87,6 +88,7 @@ private Q_SLOTS:
         QVERIFY(label("statusLocalNode").contains("returned"));
         m_app->action("actionTcpOnly").trigger();
         m_app->advance();
+        select(peer);
         QVERIFY(button("pingButton").toolTip().contains("TCP only"));
     }
 

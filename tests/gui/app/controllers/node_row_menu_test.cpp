@@ -1,13 +1,12 @@
 #include <QClipboard>
-#include <QListView>
 
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
-#include "gui/pages/findings/findings_page.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/member_views/member_views_matrix.h"
-#include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/pages/timeline/timeline_page.h"
+#include "gui/widgets/tables/matrix_view.h"
 #include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
@@ -34,10 +33,10 @@ class NodeRowMenuTest : public QObject {
         m_fixture->cluster.drain();
     }
     void showCell(const NodeName& node, const NodeName& observer) {
-        m_fixture->window->showView(SideBar::MemberViews);
+        m_fixture->window->showTab(Tab::Compare);
         m_fixture->cluster.drain();
         QVERIFY(m_fixture->bridge->memberViews().snapshot().containsNode(node));
-        pages().memberViews().selectCell(node, observer);
+        pages().compare().selectCell(node, observer);
     }
     static QMenu& openSubmenu(const QMenu& menu, const QString& text) {
         QMenu& submenu = *findAction(menu, text)->menu();
@@ -65,7 +64,7 @@ private Q_SLOTS:
         m_fixture->window->selectNode("b");
         QVERIFY(withMenu(rightClick(pages().nodes().table()), [this](QMenu& menu) {
             QCOMPARE(findAction(menu, "Ping node"), &m_fixture->action("actionPing"));
-            QVERIFY(findAction(menu, "Show details") && !findAction(menu, "Show in Nodes"));
+            QVERIFY(findAction(menu, "Show details") && !findAction(menu, "Show node"));
             findAction(menu, "Copy address")->trigger();
             QSet<QKeySequence> keys;
             for (const QAction* action : menu.actions()) {
@@ -80,15 +79,15 @@ private Q_SLOTS:
 
     void submenuActsOnItsNodeAndMenuBarOnTheSelection() {
         deliver(addPollRound(m_builder, partitionedCluster()));
-        m_fixture->window->selectNode("b");
         showCell("d", "a");
-        QVERIFY(withMenu(rightClick(pages().memberViews().matrix()), [](QMenu& menu) {
+        QVERIFY(withMenu(rightClick(pages().compare().matrix()), [](QMenu& menu) {
             for (const QString node : {"d", "a"}) {
                 const QMenu& submenu = openSubmenu(menu, node);
-                QVERIFY(findAction(submenu, "Show in Member views") == nullptr);
+                QVERIFY(findAction(submenu, "Compare member views") == nullptr);
                 findAction(submenu, "Ping node")->trigger();
             }
         }));
+        m_fixture->window->selectNode("b");
         m_fixture->action("actionPing").trigger();
         std::string pinged;
         for (const session::SessionCommand& command : m_script.commands) {
@@ -120,7 +119,7 @@ private Q_SLOTS:
             table.model()->index(1, 0),
             QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
-            for (const char* text : {"Show in Nodes", "Fetch member list", "Copy address"}) {
+            for (const char* text : {"Show node", "Fetch member list", "Copy address"}) {
                 QCOMPARE(findAction(menu, text)->toolTip(), "No node is selected");
             }
             QVERIFY(findAction(menu, "Copy rows")->isEnabled());
@@ -130,10 +129,12 @@ private Q_SLOTS:
     void findingHasSubmenusForItsNodes() {
         deliver(m_builder.joined("a").joined("g").add(
             events::StatusUpdated{StatusBuilder().reaped({"g", "a"}, m_builder.instant())}));
-        m_fixture->window->showView(SideBar::Findings);
-        QVERIFY(withMenu(rightClick(pages().findings().list()), [](QMenu& menu) {
+        m_fixture->window->showTab(Tab::Timeline);
+        QAbstractItemView& incidents = pages().timeline().list();
+        incidents.setCurrentIndex(incidents.model()->index(0, 0));
+        QVERIFY(withMenu(rightClick(pages().timeline().list()), [](QMenu& menu) {
             QVERIFY(findAction(menu, "a")->menu() != nullptr);
-            QVERIFY(findAction(openSubmenu(menu, "g"), "Show in Nodes") != nullptr);
+            QVERIFY(findAction(openSubmenu(menu, "g"), "Show node") != nullptr);
         }));
     }
 
@@ -141,7 +142,7 @@ private Q_SLOTS:
         deliver(addPollRound(
             m_builder, {MemberViewBuilder("a&b").add("a&b"), MemberViewBuilder("c").add("a&b")}));
         showCell("a&b", "c");
-        QVERIFY(withMenu(rightClick(pages().memberViews().matrix()),
+        QVERIFY(withMenu(rightClick(pages().compare().matrix()),
                          [](QMenu& menu) { QVERIFY(findAction(menu, "a&&b") != nullptr); }));
     }
 };

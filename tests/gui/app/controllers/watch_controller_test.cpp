@@ -36,7 +36,10 @@ class WatchControllerTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init() { m_app = std::make_unique<WindowFixture>(); }
+    void init() {
+        m_app = std::make_unique<WindowFixture>();
+        m_app->window->resize(1280, 720);
+    }
     void cleanup() { m_app.reset(); }
 
     void samplesTheLocalNodeOnlyWhileItIsShown() {
@@ -49,7 +52,7 @@ private Q_SLOTS:
         m_app->advance();
         QCOMPARE(findProgress(), "Finished");
 
-        m_app->window->showView(SideBar::Findings);
+        m_app->action("actionInspector").trigger();
         m_app->advance();
         int samples = 0;
         const QObject context;
@@ -68,10 +71,10 @@ private Q_SLOTS:
         m_app->bridge->history().seek(joinedAt);
         m_app->advance();
         QVERIFY(m_app->find<QWidget>("localReason").isVisible());
-        QVERIFY(!m_app->find<QWidget>("queueTable").isVisible());
+        QVERIFY(!m_app->find<QWidget>("broadcastQueue").isVisible());
         m_app->bridge->history().goLive();
         m_app->advance();
-        QVERIFY(m_app->find<QWidget>("queueTable").isVisible());
+        QVERIFY(m_app->find<QWidget>("broadcastQueue").isVisible());
     }
 
     void rotatesTheKeys() {
@@ -87,9 +90,12 @@ private Q_SLOTS:
         QVERIFY(changeKey("keysAdd", "short").startsWith("Invalid key"));
         QVERIFY(changeKey("keysAdd", oldKey + " " + newKey).startsWith("Invalid key"));
         QCOMPARE(changeKey("keysAdd", newKey), "Key added");
+        QCOMPARE(label("keysFingerprint"), "Fingerprint c379");
+        QVERIFY(label("keysInstalled").endsWith("b7bc (primary) and c379"));
         QCOMPARE(label("localEncryption"), "2 keys");
         QVERIFY(changeKey("keysRemove", oldKey).startsWith("Cannot change the keys"));
         QCOMPARE(changeKey("keysUse", newKey), "Primary key changed");
+        QVERIFY(label("keysInstalled").endsWith("c379 (primary) and b7bc"));
         QCOMPARE(changeKey("keysRemove", oldKey), "Key removed");
         QCOMPARE(label("localEncryption"), "1 key");
     }

@@ -44,7 +44,10 @@ class DemoEndToEndTest : public QObject {
         return false;
     }
     QString joinAddress() const {
-        const QString text = findItem("demoAddress")->text();
+        auto& menu = m_fixture->find<QMenu>("demoExamplesMenu");
+        menu.popup({});
+        menu.close();
+        const QString text = menu.actions().first()->text();
         return QRegularExpression("[0-9.]+:[0-9]+").match(text).captured();
     }
     /// Opens the demo menu and returns one of its items, or null.
@@ -83,9 +86,20 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), kNodeCount, kTimeoutMs);
     }
 
+    void opensOnTheMapWithItsBroadcastUntilTheFirstFault() {
+        m_fixture->window->resize(1280, 720);
+        m_fixture->find<QAbstractButton>("welcomeDemo").click();
+        const auto& map = m_fixture->find<ClusterMap>("mapView");
+        QTRY_VERIFY_WITH_TIMEOUT(map.scene().message != nullptr, kTimeoutMs);
+        QVERIFY(map.isVisible());
+        findItem("demoPartition")->trigger();
+        QVERIFY(map.scene().message == nullptr);
+    }
+
     void drawsGossipBetweenAllNodes() {
         m_fixture->window->resize(1280, 720);
         startDemo();
+        m_fixture->action("actionShowMap").trigger();
         const auto& map = m_fixture->find<ClusterMap>("mapView");
         const auto isBetweenPeers = [](const PacketFlight& flight) {
             return flight.packet.from && flight.packet.to;
@@ -96,7 +110,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(bridge().status().isMember(), kTimeoutMs);
         m_fixture->window->findChild<ConsolePane*>()->composer().send(
             {.payload = "hello", .delivery = swimscope::events::Delivery::Broadcast});
-        QTRY_VERIFY_WITH_TIMEOUT(map.scene().message && hasSpread(*map.scene().message),
+        QTRY_VERIFY_WITH_TIMEOUT(map.scene().message && map.scene().message->isOutgoing() &&
+                                     hasSpread(*map.scene().message),
                                  kTimeoutMs);
         QVERIFY(NodeName(map.scene().message->transmissions[0].from) ==
                 bridge().status().nodeName());
@@ -147,7 +162,7 @@ private Q_SLOTS:
         startDemo();
         PacketLogModel& packets = bridge().packets();
         QCOMPARE(packets.totalCount(), 0);
-        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->window->showTab(Tab::Packets);
         auto& filter = m_fixture->find<FilterBar>("packetFilterBar");
         filter.setText("type:user !from:swimscope !to:swimscope needle");
         bridge().send({.payload = "needle", .delivery = swimscope::events::Delivery::Broadcast});
@@ -160,7 +175,7 @@ private Q_SLOTS:
     void linksAPingToItsAckAndPausesTheCapture() {
         startDemo();
         PacketLogModel& packets = bridge().packets();
-        m_fixture->window->showView(SideBar::Packets);
+        m_fixture->window->showTab(Tab::Packets);
         m_fixture->find<FilterBar>("packetFilterBar").setText("type:ping dir:out");
         const auto findAckedPing = [&packets] {
             for (int row = 0; row < packets.rowCount(); ++row) {
@@ -239,12 +254,12 @@ private Q_SLOTS:
         startDemo();
         const QString address = joinAddress();
         QStringList languages;
-        for (QAction* example : m_fixture->find<QMenu>("demoExamplesMenu").actions()) {
+        for (QAction* example : m_fixture->find<QMenu>("demoExamplesMenu").actions().mid(1)) {
             languages << example->text();
             example->trigger();
             QVERIFY(QApplication::clipboard()->text().contains(address));
         }
-        QCOMPARE(languages, (QStringList{"Python", "Go"}));
+        QCOMPARE(languages, (QStringList{"Copy Python example", "Copy Go example"}));
 
         SessionBridge program;
         ConnectionSettings settings;

@@ -10,7 +10,6 @@
 
 #include "gui/models/logs/console_model.h"
 #include "gui/models/status/findings_model.h"
-#include "gui/pages/frame/side_bar.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -87,7 +86,7 @@ private Q_SLOTS:
 
     /// A further Go node acts on the local node and on "other", which logs its callbacks.
     void namesTheCallbacksThatAGoNodeLogs() {
-        m_fixture->find<QToolButton>("showRoutine").click();
+        m_fixture->action("showRoutine").trigger();
         const QAbstractItemModel& console = *m_fixture->find<QTableView>("messageTable").model();
         const auto toSet = [](QStringList names) {
             names.removeAll(QString());

@@ -4,7 +4,6 @@
 #include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListView>
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
@@ -12,10 +11,11 @@
 #include <functional>
 
 #include "gui/app/platform/command_line.h"
+#include "gui/models/common/text_format.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/history/history_dialogs.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -134,8 +134,7 @@ private Q_SLOTS:
         QCOMPARE(bridge().status().clock().now(), m_healthy);
         QVERIFY(bridge().console().totalCount() < eventCount);
         QCOMPARE(m_fixture->find<NodeTableView>("nodeTable").selectedNode(), m_killed);
-        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentIndex(),
-                 int{SideBar::Cluster});
+        QCOMPARE(m_fixture->find<SessionPages>("sessionPages").currentTab(), Tab::Cluster);
         QVERIFY(m_fixture->find<QWidget>("replayBanner").isVisible());
         QCOMPARE(m_fixture->find<QLabel>("replayLive").text(), QStringLiteral("Now: Warning"));
         QVERIFY(m_fixture->window->windowTitle().startsWith("Replay"));
@@ -150,9 +149,15 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QWidget>("replayBanner").isVisible());
         QVERIFY2(QDir(m_folder->path()).isEmpty(), "A demo must be recorded in memory");
 
-        const QString key = bridge().findings().keyAt(0).value();
-        m_fixture->window->showView(SideBar::Findings);
-        moveCursor([this] { m_fixture->find<QPushButton>("findingStart").click(); });
+        const QString key =
+            QString::fromStdString(bridge().findings().incidentAt(0).lead->finding.id);
+        m_fixture->window->showTab(Tab::Timeline);
+        auto& pages = m_fixture->find<SessionPages>("sessionPages");
+        QVERIFY(pages.timeline().selectFinding(key));
+        auto& start = m_fixture->find<QPushButton>("findingStart");
+        moveCursor([&start] { start.click(); });
+        QCOMPARE(pages.currentTab(), Tab::Cluster);
+        QVERIFY(start.text().endsWith(TextFormat::timeOfDay(history().cursor().value())));
         QVERIFY(hasActiveFinding(key));
         for (int step = 0; step < 20 && hasActiveFinding(key); ++step) {
             moveCursor([this] { m_fixture->action("actionPreviousEvent").trigger(); });
@@ -196,8 +201,6 @@ private Q_SLOTS:
 
     void keepsMessagesAndMeasurementsAcrossReplay() {
         recordHealthyDemo();
-        // The Cluster page would mark the reply as read.
-        m_fixture->window->showView(SideBar::State);
         bridge().submit(swimscope::session::ConnectivityCommand{/*confirmed=*/true});
         m_fixture->advance(std::chrono::seconds(20));
         QVERIFY(!bridge().connectivity().isMeasuring());
@@ -206,8 +209,6 @@ private Q_SLOTS:
         bridge().send({{m_killed}, "hello"});
         m_fixture->cluster.send(m_killed.escaped(), "scope", "reply");
         m_fixture->advance();
-        QCOMPARE(bridge().console().unreadCount(), 1);
-        bridge().console().setUnreadCount(0);
         const qsizetype messages = listMessages(bridge().console()).size();
 
         seek(m_healthy);
@@ -216,7 +217,6 @@ private Q_SLOTS:
         m_fixture->advance();
         history().goLive();
         QCOMPARE(listMessages(bridge().console()).size(), messages + 1);
-        QCOMPARE(bridge().console().unreadCount(), 1);
         // The session's own link probes can add a node at any time.
         QVERIFY(listMeasuredNodes().contains(measured));
         QVERIFY(!bridge().connectivity().isMeasuring());

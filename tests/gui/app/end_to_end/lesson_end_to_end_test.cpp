@@ -146,7 +146,7 @@ private Q_SLOTS:
         LabWindow& lab = *fixture.window->lab().window();
         QVERIFY(lab.isVisible());
         QVERIFY(lab.windowTitle().startsWith("The indirect probe"));
-        fixture.window->findChild<QAbstractButton*>("sideBarLearn")->click();
+        fixture.window->findChild<QAbstractButton*>("learnButton")->click();
         QVERIFY(lab.windowTitle().startsWith("Contents"));
         fixture.action("actionFreeLab").trigger();
         QCOMPARE(lab.workspace().playback().scene().nodes.size(), 5u);

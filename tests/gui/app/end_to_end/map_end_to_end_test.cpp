@@ -1,12 +1,12 @@
 #include <QDir>
-#include <QLabel>
 #include <QPushButton>
 
 #include "gui/pages/console/console_pane.h"
-#include "gui/pages/findings/findings_page.h"
+#include "gui/pages/findings/finding_card.h"
 #include "gui/pages/map/cluster_map.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/test_program.h"
@@ -22,7 +22,7 @@ class MapEndToEndTest : public QObject {
 
     ClusterMap& map() const { return m_fixture->find<ClusterMap>("mapView"); }
     NodesPane& pane() const { return *m_fixture->window->findChild<NodesPane*>(); }
-    QString packetSource() const { return m_fixture->find<QLabel>("mapPacketSource").text(); }
+    QString packetSource() const { return map().scene().packetNote; }
     const MapSnapshot& snapshot() const {
         map().refresh();
         return map().scene().map;
@@ -33,6 +33,8 @@ class MapEndToEndTest : public QObject {
     }
     void join() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        m_fixture->action("actionShowMap").trigger();
+        m_fixture->cluster.drain();
         QVERIFY(snapshot().localNode);
     }
     void observe(const swimscope::session::Source& source) {
@@ -43,7 +45,7 @@ class MapEndToEndTest : public QObject {
         settings.approveCommand();
         QCOMPARE(m_fixture->bridge->start(settings), QString());
         m_fixture->advance();
-        m_fixture->window->showView(SideBar::Cluster);
+        m_fixture->action("actionShowMap").trigger();
         QVERIFY(!snapshot().nodes.isEmpty());
     }
     bool awaitPacket() const {
@@ -53,7 +55,7 @@ class MapEndToEndTest : public QObject {
     void compareWithTable() const {
         const NodeTableModel& table = m_fixture->bridge->nodes();
         const MapSnapshot& shown = snapshot();
-        QCOMPARE(map().scene().layout.nodes.size() + (shown.localNode ? 1 : 0), table.rowCount());
+        QCOMPARE(map().scene().layout.nodes.size() + shown.omittedCount, table.rowCount());
         for (const MapNode& drawn : shown.nodes) {
             const QModelIndex rtt = table.index(table.findRow(drawn.name), NodeTableModel::Rtt);
             QVERIFY(!map().findNodeRect(drawn.name).isEmpty());
@@ -151,14 +153,14 @@ private Q_SLOTS:
     void marksAllNodesOfAFinding() {
         join();
         pane().setFilter("name~web");
-        m_fixture->window->showView(SideBar::Findings);
-        Q_EMIT m_fixture->window->findChild<FindingsPage*>()->nodesRequested(
+        m_fixture->window->showTab(Tab::Timeline);
+        Q_EMIT m_fixture->window->findChild<SessionPages*>()->timeline().details().nodesRequested(
             {"reaped", "web-1", "db-1"});
         m_fixture->advance();
         QCOMPARE(map().scene().selection, (QSet<NodeName>{"web-1", "db-1"}));
     }
 
-    void keepsTheLocalNodeInTheCenterAfterDisconnecting() {
+    void keepsThePlaceOfTheLocalNodeAfterDisconnecting() {
         join();
         const QList<MapGroup> groups = snapshot().groups;
         m_fixture->bridge->stop();
@@ -167,13 +169,34 @@ private Q_SLOTS:
         QVERIFY(snapshot().groups == groups);
     }
 
-    void mentionsTheFilterOfAHiddenTable() {
+    void drawsMeasuredLinksOnlyBetweenRunningNodes() {
         join();
-        const auto& expand = m_fixture->find<QPushButton>("nodesViewExpand");
-        pane().setFilter("name~web");
-        QCOMPARE(expand.text(), QString("Nodes (filter: 2 of %1)").arg(kDemoMembers));
-        pane().setFilter({});
-        QCOMPARE(expand.text(), "Nodes");
+        const auto hasLink = [this] {
+            const int peer = snapshot().find("db-1").value();
+            return std::ranges::any_of(snapshot().links, [peer](const MapLink& link) {
+                return link.from == peer || link.to == peer;
+            });
+        };
+        QVERIFY(m_fixture->cluster.advanceUntil(hasLink));
+        m_fixture->cluster.kill("db-1");
+        QVERIFY(m_fixture->cluster.advanceUntil([this] { return node("db-1").hasEnded(); }));
+        QVERIFY(!hasLink());
+        QVERIFY(!snapshot().links.isEmpty());
+    }
+
+    void limitsTheNodesThatDiedLongAgo() {
+        observe({});
+        for (const char* name : {"db-1", "api-1", "cache-1", "web-2"}) {
+            m_fixture->cluster.kill(name);
+            m_fixture->advance(std::chrono::seconds(30));
+        }
+        QCOMPARE(snapshot().omittedCount, 0);
+        m_fixture->advance(std::chrono::minutes(6));
+        QVERIFY(!snapshot().find("db-1"));
+        QVERIFY(snapshot().find("web-2"));
+        compareWithTable();
+        pane().setFilter("state:dead");
+        QVERIFY(snapshot().find("db-1"));
     }
 
     void omitsTheLocalNodeAfterAReturnToObserve() {
@@ -243,7 +266,7 @@ private Q_SLOTS:
     void showsProtocolTrafficOnlyWhileVisible() {
         join();
         QVERIFY(awaitPacket());
-        m_fixture->window->showView(SideBar::State);
+        m_fixture->window->showTab(Tab::Compare);
         m_fixture->advance();
         QVERIFY(map().flights().empty());
     }
@@ -253,9 +276,9 @@ private Q_SLOTS:
         m_fixture->advance();
         QVERIFY(map().flights().empty());
         QVERIFY(packetSource().startsWith("No packets"));
-        QCOMPARE(map().scene().center.name, "ssh bastion");
-        m_fixture->window->showView(SideBar::Packets);
-        m_fixture->window->showView(SideBar::Cluster);
+        QCOMPARE(map().scene().host.name, "ssh bastion");
+        m_fixture->window->showTab(Tab::Packets);
+        m_fixture->window->showTab(Tab::Cluster);
         QVERIFY(awaitPacket());
         QVERIFY(packetSource().contains("measurements"));
     }

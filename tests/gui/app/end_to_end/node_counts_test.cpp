@@ -7,7 +7,7 @@
 #include "engine/recording/store/store_writer.h"
 #include "engine/service/metrics.h"
 #include "gui/models/nodes/node_table_model.h"
-#include "gui/pages/frame/state_counts.h"
+#include "gui/pages/cluster/state_counts.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/recorded_inputs.h"
 

@@ -13,10 +13,8 @@
 #include "gui/app/window/screenshot_tour.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/status/findings_model.h"
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/frame/side_bar.h"
-#include "gui/pages/member_views/member_views_matrix.h"
-#include "gui/pages/member_views/member_views_page.h"
 #include "tests/gui/support/addresses.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -67,7 +65,7 @@ class ObserveEndToEndTest : public QObject {
     }
 
     int countOf(MemberState state) const { return m_fixture->bridge->nodes().countByState(state); }
-    MemberViewsPage& memberViewsPage() { return *m_fixture->window->findChild<MemberViewsPage*>(); }
+    ComparePage& comparePage() { return *m_fixture->window->findChild<ComparePage*>(); }
 
 private Q_SLOTS:
     void init() {
@@ -106,9 +104,9 @@ private Q_SLOTS:
                         .contains("suspect s3"));
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Dead), 1, kTimeoutMs);
 
-        m_fixture->window->showView(SideBar::MemberViews);
+        m_fixture->window->showTab(Tab::Compare);
         MemberViewsModel& model = m_fixture->bridge->memberViews();
-        memberViewsPage().selectNode("s3");
+        comparePage().selectNode("s3");
         QTRY_VERIFY_WITH_TIMEOUT(model.findRow("s3") >= 0, kTimeoutMs);
         const auto firstReporter = [&] {
             const auto report = model.cellDetails(model.findRow("s3"), 0).firstReport;
@@ -120,7 +118,7 @@ private Q_SLOTS:
 
         QTRY_COMPARE_WITH_TIMEOUT(model.snapshot().memberStatus(model.findRow("s3")).verdict(),
                                   swimscope::diagnosis::Verdict::Dead, kTimeoutMs);
-        memberViewsPage().selectNode("s3");
+        comparePage().selectNode("s3");
         m_fixture->find<QAction>("actionCopyJson").trigger();
         const QByteArray copied = QGuiApplication::clipboard()->text().toUtf8();
         QVERIFY2(copied.contains("s3") && copied.contains("dead"), copied.constData());
@@ -145,7 +143,8 @@ private Q_SLOTS:
     void confirmsMeasurementOncePerSession() {
         connectThroughDialog();
         QTRY_COMPARE_WITH_TIMEOUT(countOf(MemberState::Alive), 3, kTimeoutMs);
-        m_fixture->window->showView(SideBar::Connectivity);
+        m_fixture->window->showTab(Tab::Compare);
+        comparePage().setView(ComparePage::View::Links);
         // Clicks Measure and, if a confirmation appears, the given button. Returns the confirmation
         // text.
         const auto measure = [this](const char* answer) {

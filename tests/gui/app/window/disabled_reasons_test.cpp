@@ -4,7 +4,6 @@
 
 #include "gui/app/window/main_window.h"
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/frame/side_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -53,14 +52,10 @@ class DisabledReasonsTest : public QObject {
     }
 
     void checkEveryPage() {
-        for (int view = 0; view < SideBar::ViewCount; ++view) {
-            if (m_fixture->action(qPrintable(QStringLiteral("actionView%1").arg(view)))
-                    .isEnabled()) {
-                m_fixture->window->showView(view);
-                QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
-                QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
-            }
-        }
+        m_fixture->visitPages([this](const QString&) {
+            QCOMPARE(actionsWithoutReason(*m_fixture->window), QString());
+            QCOMPARE(buttonsWithoutReason(*m_fixture->window), QString());
+        });
     }
 
 private Q_SLOTS:

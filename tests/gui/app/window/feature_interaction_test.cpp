@@ -3,7 +3,6 @@
 #include <QMimeData>
 #include <QPlainTextEdit>
 
-#include "gui/pages/connectivity/connectivity_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -63,11 +62,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         auto& table = m_fixture->find<NodeTableView>("nodeTable");
         table.selectRow(m_fixture->bridge->nodes().findRow(m_fixture->peer()));
-        m_fixture->action("actionDetails").trigger();
         m_fixture->advance();
         QVERIFY(m_fixture->find<QWidget>("rttChart").isVisible() &&
                 m_fixture->find<QWidget>("reportedBy").isVisible());
-        QTRY_VERIFY(!m_fixture->find<QWidget>("metaValue").visibleRegion().isEmpty());
+        QTRY_VERIFY(!m_fixture->find<QWidget>("metaGrid").visibleRegion().isEmpty());
         window().resize(1024, 600);
         QTRY_COMPARE(window().width(), 1024);
         QVERIFY2(m_fixture->find<QWidget>("historyBar").isHidden(), "The pages are live");
@@ -124,14 +122,15 @@ private Q_SLOTS:
 
     void dropsTheSelectedCellOfAHiddenMatrix() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        window().showView(SideBar::Connectivity);
+        window().showTab(Tab::Compare);
+        pages().compare().setView(ComparePage::View::Links);
         m_fixture->bridge->submit(swimscope::session::ConnectivityCommand{});
-        auto& matrix = m_fixture->find<MatrixView>("linksMatrix");
+        auto& matrix = pages().compare().matrix();
         m_fixture->advance();
         QVERIFY(matrix.rows() >= 2);
-        pages().connectivity().selectPair(matrix.columnName(1), matrix.rowName(0));
+        pages().compare().selectPair(matrix.columnName(1), matrix.rowName(0));
         QCOMPARE(matrix.selectedColumn(), 1);
-        window().showView(SideBar::Cluster);
+        window().showTab(Tab::Cluster);
         QCOMPARE(m_fixture->startDemo(), QString());
         m_fixture->advance();
         QCOMPARE(matrix.selectedColumn(), -1);

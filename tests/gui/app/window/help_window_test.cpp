@@ -3,12 +3,13 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QScrollBar>
+#include <QTabBar>
 #include <QTextBrowser>
 
 #include "gui/app/platform/translator.h"
-#include "gui/pages/frame/side_bar.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
 
 using namespace swimscope::gui;
 using swimscope::gui::test::findUnnamedWidgets;
@@ -51,20 +52,19 @@ private Q_SLOTS:
         QFETCH(QString, language);
         m_translator.setLanguage(language);
         m_help = std::make_unique<HelpWindow>(nullptr);
-        const SideBar sideBar;
-        auto items = sideBar.findChildren<SideBarItem*>();
-        items.removeIf([](const SideBarItem* item) { return !item->isCheckable(); });
-        QCOMPARE(items.size(), int(SideBar::ViewCount));
-        for (int view = 0; view < items.size(); ++view) {
+        swimscope::gui::test::WindowFixture fixture(swimscope::gui::test::WindowFixture::Closed{});
+        fixture.restartIn(language);
+        const auto& tabs = fixture.find<QTabBar>("pageTabs");
+        for (int view = 0; view < tabs.count(); ++view) {
             m_help->showPage(view);
-            QCOMPARE(contents().value(1), items[view]->text());
+            QCOMPARE(contents().value(1), tabs.tabText(view));
         }
         QCOMPARE(findUnnamedWidgets(*m_help).join('\n'), QString());
     }
 
     void opensAtTopicOfModalDialog() {
         QWidget window;
-        DialogHelpFilter keys([] { return int(SideBar::State); }, &window);
+        DialogHelpFilter keys([] { return int(Tab::Packets); }, &window);
         const auto firstTopic = [&](const char* name) {
             QDialog dialog;
             dialog.setObjectName(QLatin1String(name));
@@ -84,7 +84,7 @@ private Q_SLOTS:
         };
         QCOMPARE(firstTopic("connectionDialog"), QStringLiteral("Connecting to a cluster"));
         QCOMPARE(firstTopic("confirmDialog"), QStringLiteral("Confirmations"));
-        QCOMPARE(firstTopic("anyOther"), QStringLiteral("Application state"));
+        QCOMPARE(firstTopic("anyOther"), QStringLiteral("Packets"));
     }
 
     void hasSameSectionsInBothLanguages() {
@@ -100,15 +100,14 @@ private Q_SLOTS:
     }
 
     void searchFiltersSections() {
-        m_help->showPage(SideBar::MemberViews);
+        m_help->showPage(int(Tab::Compare));
         search("partition");
         QVERIFY(contents().contains("Partition"));
-        QVERIFY(contents().contains("Member views"));
         QVERIFY(!contents().contains("Key"));
         search("partition no-such-word");
         QCOMPARE(contents(), QStringList());
         QVERIFY(!text().isEmpty());
-        m_help->showPage(SideBar::Cluster);
+        m_help->showPage(int(Tab::Cluster));
         QVERIFY(contents().contains("Key"));
     }
 

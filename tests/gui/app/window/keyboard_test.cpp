@@ -3,7 +3,6 @@
 
 #include "gui/app/window/main_window.h"
 #include "gui/pages/connect/connection_dialog.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
@@ -139,12 +138,24 @@ private Q_SLOTS:
         processEvents();
         window().selectNode("web-1");
         QStringList violations = checkTabChain("first", window());
-        for (int view = 0; view < SideBar::ViewCount; ++view) {
-            window().showView(view);
-            processEvents();
-            violations << checkTabChain(QStringLiteral("page %1").arg(view), window());
-        }
+        m_fixture->visitPages(
+            [&](const QString& page) { violations << checkTabChain(page, window()); });
         verifyNoViolations(violations);
+    }
+
+    void visitsThePanesInReadingOrder() {
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        window().selectNode("db-1");
+        m_fixture->action("actionShowNodes").trigger();
+        const QStringList expected{"nodeTable", "messageTable", "payloadText", "pingButton"};
+        QStringList visited;
+        for (int press = 0; press < 100 && visited.size() < expected.size(); ++press) {
+            if (expected.contains(window().focusWidget()->objectName())) {
+                visited << window().focusWidget()->objectName();
+            }
+            QTest::keyClick(window().focusWidget(), Qt::Key_Tab);
+        }
+        QCOMPARE(visited, expected);
     }
 
     void reachesTheWelcomeScreen() { verifyNoViolations(checkTabChain("start page", window())); }

@@ -7,7 +7,6 @@
 #include <functional>
 
 #include "gui/app/window/main_window.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "tests/gui/support/console_rows.h"
@@ -219,7 +218,10 @@ private Q_SLOTS:
         m_fixture->find<QComboBox>("delivery").setCurrentText("Broadcast (gossip)");
         const auto& send = m_fixture->find<QPushButton>("sendButton");
         QVERIFY(!send.isEnabled());
-        QVERIFY2(send.toolTip().contains("only cluster member"), qPrintable(send.toolTip()));
+        QVERIFY2(send.toolTip().contains("needs a connected peer"), qPrintable(send.toolTip()));
+        QCOMPARE(m_fixture->bridge->liveHeadline().text(),
+                 "Alone: other nodes can join at " + m_fixture->bridge->status().address());
+        QVERIFY(!m_fixture->find<QWidget>("connectionBanner").isVisible());
         sendToPeer("hello");
         QCOMPARE(QApplication::activeModalWidget(), nullptr);
         QCOMPARE(listMessages(m_fixture->bridge->console()).size(), 0);

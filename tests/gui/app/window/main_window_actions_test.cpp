@@ -10,7 +10,6 @@
 #include <QToolButton>
 
 #include "gui/app/window/main_window.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/style/theme.h"
@@ -43,11 +42,12 @@ private Q_SLOTS:
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         const auto& details = m_fixture->find<QWidget>("nodeDetails");
+        m_fixture->action("actionInspector").trigger();
         m_fixture->find<NodeTableView>("nodeTable").selectRow(0);
         QVERIFY(!details.isVisible());
         QTest::keyClick(&m_fixture->find<NodeTableView>("nodeTable"), Qt::Key_Return);
         QVERIFY(details.isVisible());
-        m_fixture->action("actionDetails").trigger();
+        m_fixture->action("actionInspector").trigger();
         QVERIFY(!details.isVisible());
         m_fixture->action("actionShowDetails").trigger();
         QVERIFY(details.isVisible());
@@ -56,12 +56,11 @@ private Q_SLOTS:
     void restoresAppearance() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->startDemo(), QString());
-        auto* header = m_fixture->find<NodeTableView>("nodeTable").horizontalHeader();
+        auto& nodeTable = m_fixture->find<NodeTableView>("nodeTable");
+        auto* header = nodeTable.horizontalHeader();
+        nodeTable.findChild<ColumnFitter*>()->setPinnedColumns({NodeTableModel::Name});
         header->resizeSection(NodeTableModel::Name, 222);
-        m_fixture->find<QWidget>("nodeTable")
-            .findChild<ColumnFitter*>()
-            ->setPinnedColumns({NodeTableModel::Name});
-        header->hideSection(NodeTableModel::Rtt);
+        nodeTable.setColumnShown(NodeTableModel::Rtt, false);
         m_fixture->action("actionThemeDark").trigger();
         // Use a width that fits the smallest test screen (800 pixels). A larger window would be
         // shrunk when its geometry is restored.

@@ -1,13 +1,16 @@
 #include "gui/app/window/main_window.h"
 
 #include <QSignalSpy>
+#include <QSplitter>
 #include <QStackedWidget>
+#include <QTabBar>
 #include <QTableView>
 
 #include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
@@ -23,7 +26,17 @@ class MainWindowTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
 
     MainWindow& window() { return *m_fixture->window; }
-    int view() { return m_fixture->find<SessionPages>("sessionPages").currentIndex(); }
+    SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
+    bool isShown(const char* name) { return m_fixture->find<QWidget>(name).isVisible(); }
+    QList<QRect> listPaneAreas() {
+        m_fixture->cluster.drain();
+        QList<QRect> areas;
+        for (const char* name : {"nodeTable", "messageTable", "inspector"}) {
+            const auto& pane = m_fixture->find<QWidget>(name);
+            areas << QRect(pane.mapTo(&window(), QPoint()), pane.size());
+        }
+        return areas;
+    }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
         QTest::keyClick(&window(), key, modifiers);
     }
@@ -38,18 +51,18 @@ private Q_SLOTS:
 
     void beginsAtTheWelcomeScreen() {
         QVERIFY(m_fixture->find<QWidget>("welcomeView").isVisible());
-        QVERIFY(!m_fixture->find<QWidget>("sideBar").isVisible());
+        QVERIFY(!m_fixture->find<QWidget>("pageTabs").isVisible());
         QCOMPARE(window().windowTitle(), QStringLiteral("Swimscope"));
         QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
     }
 
     void landsOnTheClusterPage() {
-        window().showView(SideBar::State);
+        window().showTab(Tab::Packets);
         ConnectionSettings settings;
         settings.mode = AccessMode::ObserveTcp;
         settings.seeds = {SimulatedCluster::spareAddress(1).toStdString()};
         QCOMPARE(window().startSession(settings), QString());
-        QCOMPARE(view(), int(SideBar::Cluster));
+        QCOMPARE(pages().currentTab(), Tab::Cluster);
     }
 
     void showsALiveDemo() {
@@ -60,98 +73,114 @@ private Q_SLOTS:
         QVERIFY(window().windowTitle().contains("Demo"));
         QCOMPARE(table.selectedNode(), std::nullopt);
         window().selectNode("db-1");
-        for (int number = 0; number < SideBar::ViewCount; ++number) {
-            window().showView(number);
+        m_fixture->visitPages([this](const QString&) {
             QCOMPARE(findUnnamedWidgets(window()).join('\n'), QString());
-        }
+        });
     }
 
     void switchesViewsByKey() {
-        QCOMPARE(m_fixture->startDemo(), QString());
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        press(Qt::Key_3, Qt::ControlModifier);
+        QCOMPARE(pages().currentTab(), Tab::Compare);
         press(Qt::Key_4, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::MemberViews));
-        press(Qt::Key_7, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Packets));
+        QCOMPARE(pages().currentTab(), Tab::Packets);
         press(Qt::Key_1, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Cluster));
+        QCOMPARE(pages().currentTab(), Tab::Cluster);
         press(Qt::Key_2, Qt::ControlModifier);
-        QCOMPARE(view(), int(SideBar::Timeline));
+        QCOMPARE(pages().currentTab(), Tab::Timeline);
         press(Qt::Key_M, Qt::ControlModifier);
-        QCOMPARE(m_fixture->find<SideBar>("sideBar").view(), int(SideBar::Cluster));
+        QCOMPARE(m_fixture->find<QTabBar>("pageTabs").currentIndex(), int(Tab::Cluster));
         QVERIFY(m_fixture->find<QWidget>("payloadText").hasFocus());
     }
 
-    void opensTheDetailsInPlaceOfTheTable() {
-        window().resize(1280, 720);
-        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        const auto& details = m_fixture->find<QWidget>("nodeDetails");
-        const auto& table = m_fixture->find<QWidget>("nodeTable");
-        const auto& map = m_fixture->find<QWidget>("mapPane");
-        QCoreApplication::processEvents();
-        const QSize mapSize = map.size();
-        window().selectNode("db-1");
-        QCoreApplication::processEvents();
-        QVERIFY(m_fixture->find<QWidget>("selectionSummary").isVisible());
-        QCOMPARE(map.size(), mapSize);
-        QCOMPARE(m_fixture->find<QAbstractButton>("sendButton").text(), "Send");
-        QVERIFY(!details.isVisible());
-        press(Qt::Key_F9);
-        QCoreApplication::processEvents();
-        QVERIFY(details.isVisible() && map.isVisible() && !table.isVisible());
-        QCOMPARE(map.size(), mapSize);
-        QTest::keyClick(window().focusWidget(), Qt::Key_Up);
-        QCOMPARE(m_fixture->find<QWidget>("nodeName").property("text").toString(), "cache-1");
-        QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
-        QVERIFY(!details.isVisible() && table.hasFocus());
-
-        window().resize(760, 480);
-        window().showView(SideBar::Findings);
-        press(Qt::Key_F9);
-        QTRY_VERIFY(details.isVisible() && !map.isVisible());
-        QCOMPARE(window().size(), QSize(760, 480));
-        press(Qt::Key_F, Qt::ControlModifier);
-        QVERIFY(table.isVisible());
-    }
-
-    void showsSevenNodesAndSixConsoleRowsDuringAFinding() {
+    void inspectsOneItemWithoutMovingAnything() {
         window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->cluster.kill("db-1");
         m_fixture->advance(std::chrono::seconds(40));
-        QVERIFY(m_fixture->bridge->findings().rowCount() > 0);
-        const auto countRows = [this](const char* name) {
-            const auto& table = m_fixture->find<QTableView>(name);
-            return table.viewport()->visibleRegion().boundingRect().height() / table.rowHeight(0);
-        };
-        QCOMPARE(window().size(), QSize(1280, 720));
-        QVERIFY(m_fixture->find<QWidget>("mapPane").isVisible());
-        QTRY_VERIFY(countRows("nodeTable") >= 7);
-        QTRY_VERIFY(countRows("messageTable") >= 6);
+        m_fixture->bridge->send({{NodeName("api-1")}, QByteArray(300, 'x')});
+        m_fixture->advance();
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        auto& console = m_fixture->find<QTableView>("messageTable");
+        const QList<QRect> areas = listPaneAreas();
 
+        table.selectRow(1);
+        QVERIFY(isShown("nodeDetails") && !pages().overview().isVisible());
+        QCOMPARE(listPaneAreas(), areas);
+        console.selectRow(console.model()->rowCount() - 1);
+        QVERIFY(pages().inspector().currentView().inherits("swimscope::gui::MessageInspector"));
+        QVERIFY(!isShown("nodeDetails") && !table.selectionModel()->hasSelection());
+        QCOMPARE(listPaneAreas(), areas);
+        m_fixture->find<QAbstractButton>("headlineBar").click();
+        QVERIFY(pages().inspector().currentView().inherits("swimscope::gui::FindingCard"));
+        QVERIFY(!console.selectionModel()->hasSelection());
+        QCOMPARE(listPaneAreas(), areas);
+        QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+        QVERIFY(pages().overview().isVisible());
+        window().showTab(Tab::Packets);
+        QVERIFY(!isShown("inspector"));
+    }
+
+    void opensAnOverlayInANarrowWindow() {
         window().resize(760, 480);
-        QTRY_VERIFY(m_fixture->find<QWidget>("paneTabs").isVisible());
-        m_fixture->action("actionShowNodes").trigger();
-        QTRY_VERIFY(countRows("nodeTable") >= 7);
-        m_fixture->action("actionShowMessages").trigger();
-        QTRY_VERIFY(countRows("messageTable") >= 6);
-        QVERIFY(!m_fixture->find<QWidget>("sendButton").visibleRegion().isEmpty());
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        auto& table = m_fixture->find<NodeTableView>("nodeTable");
+        const QList<QRect> areas = listPaneAreas();
+        table.selectRow(2);
+        QVERIFY(!isShown("inspector"));
+        QTest::keyClick(&table, Qt::Key_Return);
+        QVERIFY(isShown("nodeDetails") && pages().inspector().isAncestorOf(window().focusWidget()));
+        QCOMPARE(listPaneAreas(), areas);
+        QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+        QVERIFY(!isShown("inspector") && table.hasFocus());
+        m_fixture->find<QAbstractButton>("inspectorButton").click();
+        QVERIFY(pages().overview().isVisible());
         QCOMPARE(window().size(), QSize(760, 480));
     }
 
-    void remembersThePanesAfterARestart() {
+    void showsTheTableAndTheMapInAWideWindow() {
         window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        m_fixture->find<QAbstractButton>("messagesViewCollapse").click();
-        m_fixture->find<QAbstractButton>("mapPaneCollapse").click();
+        m_fixture->action("actionShowMap").trigger();
+        const QWidget& map = *window().focusWidget();
+        QVERIFY(map.inherits("swimscope::gui::ClusterMap") && !isShown("nodeTable"));
+        window().resize(1920, 1000);
+        QTRY_VERIFY(map.isVisible() && isShown("nodeTable") && !isShown("nodeViewSwitch"));
+    }
+
+    void findAndExportFollowTheFocus() {
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        for (const auto& [action, name] :
+             {std::pair("actionShowMessages", "console"), {"actionShowMap", "nodes"}}) {
+            m_fixture->action(action).trigger();
+            press(Qt::Key_F, Qt::ControlModifier);
+            QCOMPARE(window().focusWidget()->objectName(), "filterField");
+            QCOMPARE(pages().currentTablePage().exportRows(TablePage::RowScope::Visible).name,
+                     name);
+        }
+    }
+
+    void remembersTheInspectorAfterARestart() {
+        window().resize(1280, 720);
+        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
+        QWidget* handle = m_fixture->find<QSplitter>("inspectorSplitter").handle(1);
+        const QPoint from = handle->mapTo(&window(), handle->rect().center());
+        QTest::mousePress(window().windowHandle(), Qt::LeftButton, {}, from);
+        QTest::mouseMove(window().windowHandle(), from - QPoint(73, 0));
+        QTest::mouseRelease(window().windowHandle(), Qt::LeftButton, {}, from - QPoint(73, 0));
+        const int width = pages().inspector().width();
+        QVERIFY(width > 400);
+        press(Qt::Key_F9);
         window().close();
         m_fixture->advance();
         QTRY_VERIFY(!window().isVisible());
         m_fixture->restartIn("en");
-        // Qt limits a restored window to the screen, which may be too narrow for the panes.
+        // Qt limits a restored window to the screen.
         window().resize(1280, 720);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        QVERIFY(m_fixture->find<QWidget>("mapPaneExpand").isVisible());
-        QVERIFY(m_fixture->find<QWidget>("messagesView").isVisible());
+        QVERIFY(!isShown("inspector"));
+        m_fixture->action("actionInspector").trigger();
+        QTRY_COMPARE(pages().inspector().width(), width);
     }
 
     void rejectsInvalidBindAddress() {

@@ -3,12 +3,9 @@
 #include <QtTest>
 
 #include "gui/models/common/text_format.h"
-#include "gui/pages/connectivity/connectivity_matrix.h"
-#include "gui/pages/connectivity/connectivity_page.h"
+#include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/pages/member_views/member_views_matrix.h"
-#include "gui/pages/member_views/member_views_page.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
@@ -35,18 +32,18 @@ class PageTablesTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
 
     SessionPages& pages() { return m_fixture->find<SessionPages>("sessionPages"); }
-    void show(SideBar::View page) { m_fixture->window->showView(page); }
+    void show(Tab page) { m_fixture->window->showTab(page); }
     void deliver(EventBuilder& builder) {
         m_script.records = builder.take();
         m_fixture->cluster.drain();
     }
     void setFilter(const QString& text) {
-        pages().currentTablePage()->traits().filterBar->setText(text);
+        pages().currentTablePage().traits().filterBar->setText(text);
     }
     qsizetype visibleRowCount() {
-        return pages().currentTablePage()->exportRows(TablePage::RowScope::Visible).count;
+        return pages().currentTablePage().exportRows(TablePage::RowScope::Visible).count;
     }
-    NodeNames selectedNodes() { return pages().currentTablePage()->selectedNodes(); }
+    NodeNames selectedNodes() { return pages().currentTablePage().selectedNodes(); }
     void addLink(const std::string& from, const std::string& to) {
         poller::LinkProbed probed;
         probed.from = from;
@@ -71,8 +68,7 @@ private Q_SLOTS:
 
     void findFocusesTheFilterOfTheCurrentPage() {
         QAction& find = m_fixture->action("actionFind");
-        for (const auto page :
-             {SideBar::Timeline, SideBar::MemberViews, SideBar::Connectivity, SideBar::Findings}) {
+        for (const auto page : {Tab::Timeline, Tab::Compare}) {
             show(page);
             QVERIFY(!find.isEnabled());
         }
@@ -80,7 +76,7 @@ private Q_SLOTS:
             m_fixture->action(action).trigger();
             find.trigger();
             QWidget* field = m_fixture->window->focusWidget();
-            QCOMPARE(field, pages().currentTablePage()->findChild<QLineEdit*>("filterField"));
+            QCOMPARE(field, pages().currentTablePage().findChild<QLineEdit*>("filterField"));
             QVERIFY(field->isVisible());
         }
     }
@@ -103,7 +99,7 @@ private Q_SLOTS:
                 setFilter(text);
                 QVERIFY2(visibleRowCount() == nodes * perNode, text);
             }
-            QVERIFY(pages().currentTablePage()->findChild<QWidget*>("filterError")->isVisible());
+            QVERIFY(pages().currentTablePage().findChild<QWidget*>("filterError")->isVisible());
         }
     }
 
@@ -160,18 +156,17 @@ private Q_SLOTS:
         QCOMPARE(selectedNodes(), NodeNames{"b"});
     }
 
-    void hiddenMatrixKeepsItsSelection() {
+    void selectedCellSurvivesAMeasurementButNotAnotherTab() {
         addLink("m", "\xff");
         deliver(m_events);
-        show(SideBar::Connectivity);
-        pages().connectivity().selectPair("m", "\xff");
-        show(SideBar::Cluster);
+        show(Tab::Compare);
+        pages().compare().selectPair("m", "\xff");
         m_fixture->bridge->connectivity().beginMeasurement(7);
         addLink("a", "\\xff");
         deliver(m_events);
-        QCOMPARE(pages().connectivity().rowContext().members, (NodeNames{"\xff", "m"}));
-        deliver(m_events.commandResult(7, /*ok=*/true, "done"));
-        QCOMPARE(pages().connectivity().rowContext().members, NodeNames());
+        QCOMPARE(pages().compare().rowContext().members, (NodeNames{"\xff", "m"}));
+        show(Tab::Cluster);
+        QCOMPARE(pages().compare().rowContext().members, NodeNames());
     }
 };
 

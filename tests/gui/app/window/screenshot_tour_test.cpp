@@ -28,7 +28,7 @@ private Q_SLOTS:
         const QDir shots(directory.filePath("shots"));
         QTRY_VERIFY_WITH_TIMEOUT(shots.exists("summary.txt"), kTimeoutMs);
         for (const char* name :
-             {"timeline", "cluster", "state", "packets", "connection", "welcome"}) {
+             {"timeline", "cluster", "compare", "packets", "connection", "welcome"}) {
             for (const char* theme : {"light", "dark"}) {
                 const QImage image(shots.filePath(QString("%1-%2.png").arg(name, theme)));
                 QVERIFY2(image.width() > 400, name);

@@ -41,6 +41,24 @@ private Q_SLOTS:
         QCOMPARE(app.bridge->status().connectionState().mode, AccessMode::ObserveTcp);
     }
 
+    void anAlarmReplacesALastingNoticeButNotAnUnreadOne() {
+        WindowFixture app;
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        auto& bar = static_cast<NoticeBar&>(app.find<QFrame>("noticeBar"));
+        Banner& crash = *bar.addBanner("crash");
+        Banner& skipped = *bar.addBanner("skipped");
+        crash.setMessage({.severity = Banner::Severity::Warning,
+                          .text = "Peers crashed",
+                          .isDismissible = true});
+        skipped.setMessage({.severity = Banner::Severity::Warning, .text = "Nodes skipped"});
+        app.cluster.kill("db-1");
+        QVERIFY(app.cluster.advanceUntil([&] { return app.bridge->liveHeadline().isAlarm(); }));
+        QVERIFY(crash.isVisible() && !skipped.isVisible());
+        crash.findChild<QAbstractButton*>("bannerDismiss")->click();
+        QTRY_VERIFY(isClickable(app.find<QWidget>("headlineBar")) && !skipped.isVisible());
+        QVERIFY(isClickable(app.find<QWidget>("noticeToggle")));
+    }
+
     void findingsAndNoticesLeaveThePageInPlace_data() {
         QTest::addColumn<QSize>("size");
         QTest::newRow("normal") << QSize(1280, 720);
@@ -62,20 +80,22 @@ private Q_SLOTS:
         app.action("actionPausePolling").trigger();
         app.advance();
         QTRY_VERIFY(isClickable(resume));
-        QVERIFY(isClickable(app.find<QWidget>("headlineBar")));
+        QVERIFY(!app.find<QWidget>("headlineBar").isVisible());
         QCOMPARE(findArea(page), place);
 
         Banner& notice = *static_cast<NoticeBar&>(app.find<QFrame>("noticeBar")).addBanner("long");
         notice.setMessage({.text = QString("word ").repeated(80) + "end"});
         auto& toggle = app.find<QAbstractButton>("noticeToggle");
         QTRY_VERIFY(isClickable(toggle));
-        QCOMPARE(toggle.text(), "1 more");
+        QCOMPARE(toggle.text(), "2 more");
+        QVERIFY2(isClickable(resume), "An info must not hide a warning");
         QVERIFY(!findArea(panel).intersects(place));
 
         toggle.click();
         const auto& text = *notice.findChild<QLabel*>("bannerText");
         QTRY_VERIFY(isClickable(resume) && text.heightForWidth(text.width()) <= text.height());
         QVERIFY(text.text().endsWith("end"));
+        QVERIFY(isClickable(app.find<QWidget>("headlineBar")));
         QCOMPARE(findArea(page), place);
 
         toggle.click();

@@ -20,9 +20,8 @@
 #include "gui/app/window/window_menus.h"
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/connect/join_dialog.h"
-#include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/side_bar.h"
 #include "gui/pages/nodes/node_details_view.h"
+#include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
@@ -311,14 +310,13 @@ private Q_SLOTS:
 
     void joinModePagesFit() {
         populateCluster(AccessMode::Join);
-        for (int view = 0; view < SideBar::ViewCount; ++view) {
-            window().showView(view);
-            checkWidget(QStringLiteral("page %1").arg(view), window());
-            checkComboBoxes(QStringLiteral("page %1").arg(view), window());
-        }
-        m_fixture->action("actionShowNodes").trigger();
-        m_fixture->action("actionDetails").trigger();
-        checkWidget(QStringLiteral("details"), window());
+        m_fixture->visitPages([this](const QString& page) {
+            checkWidget(page, window());
+            checkComboBoxes(page, window());
+        });
+        m_fixture->action("actionShowMap").trigger();
+        window().selectNode(std::nullopt);
+        checkWidget(QStringLiteral("map and overview"), window());
         verifyNoViolations();
     }
 
@@ -338,10 +336,7 @@ private Q_SLOTS:
 
     void observeModePagesFit() {
         populateCluster(AccessMode::ObserveTcp);
-        for (int view = 0; view < SideBar::ViewCount; ++view) {
-            window().showView(view);
-            checkWidget(QStringLiteral("observe mode page %1").arg(view), window());
-        }
+        m_fixture->visitPages([this](const QString& page) { checkWidget(page, window()); });
         verifyNoViolations();
     }
 
@@ -394,13 +389,9 @@ private Q_SLOTS:
              {AccessMode::ObserveTcp, AccessMode::Observe, AccessMode::Join}) {
             populateCluster(mode);
             window().tick();
-            for (int view = 0; view < SideBar::ViewCount; ++view) {
-                window().showView(view);
-                checkWidget(QStringLiteral("typical page %1, mode %2").arg(view).arg(int(mode)),
-                            window());
-            }
-            window().showView(SideBar::Findings);
-            auto& list = m_fixture->find<QListView>("findingsList");
+            m_fixture->visitPages([this](const QString& page) { checkWidget(page, window()); });
+            window().showTab(Tab::Timeline);
+            auto& list = m_fixture->find<TimelinePage>("timelinePage").list();
             for (int row = 0; row < list.model()->rowCount(); ++row) {
                 list.setCurrentIndex(list.model()->index(row, 0));
 
@@ -431,7 +422,7 @@ private Q_SLOTS:
         m_fixture->action("actionShowNodes").trigger();
         checkWidget(QStringLiteral("Consul columns"), window());
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
-        m_fixture->action("actionDetails").trigger();
+        window().selectNode("web-1");
         checkWidget(QStringLiteral("Consul details"), details);
         verifyNoViolations();
     }

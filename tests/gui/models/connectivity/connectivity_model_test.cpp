@@ -89,7 +89,7 @@ private Q_SLOTS:
         QCOMPARE(model.failedProbes()[0].from, NodeName("n10"));
     }
 
-    void countsUnmeasuredNewNodes() {
+    void countsUnmeasuredNodes() {
         ConnectivityModel model;
         EventBuilder events;
         addProbeResult(events, "a", "b", Verdict::Reachable, 4);
@@ -98,7 +98,6 @@ private Q_SLOTS:
         for (const char* name : {"a", "b", "c", "us"}) {
             diagnosis::NodeEvaluation member;
             member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
-            member.joinedAt = events.instant();
             member.isSwimscopeNode = std::string_view(name) == "us";
             status->members.append({wire::Identity::create({name}), std::move(member)});
         }
@@ -117,7 +116,6 @@ private Q_SLOTS:
         model.apply(events.take());
         QCOMPARE(model.nodeCount(), 3);
         QCOMPARE(model.measuredPairCount(), qint64{1});
-        QCOMPARE(model.untestedPairCount(), qint64{1});
         model.beginMeasurement(7);
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.measuredPairCount(), qint64{0});
@@ -125,16 +123,13 @@ private Q_SLOTS:
         model.apply(events.commandResult(6, /*ok=*/true, "stopped").take());
         QVERIFY(model.isMeasuring());
         QCOMPARE(model.nodeCount(), 3);
-        QCOMPARE(model.untestedPairCount(), qint64{0});
         model.apply(events.commandResult(7, /*ok=*/false, "no node is responding").take());
         QCOMPARE(model.nodeCount(), 2);
         QVERIFY(!model.isMeasuring());
         QVERIFY(!model.failureReason().empty());
     }
 
-    /// Once a node stops responding, its earlier probe results are stale and no longer count as
-    /// failures.
-    void linksOfDownNodeAreStale() {
+    void downNodeHasNoLinksUntilItRecovers() {
         ConnectivityModel model;
         EventBuilder events;
         addProbeResult(events, "a", "g", Verdict::Reachable, 4);
@@ -145,13 +140,19 @@ private Q_SLOTS:
         events.after(1000);
         const auto dead = StatusBuilder().deadWithoutAddress("g", events.instant());
         model.apply(events.add(events::StatusUpdated{dead}).take());
-        QCOMPARE(model.freshness(0, 2), LinkFreshness::BeforeNodeDown);
+        QCOMPARE(model.freshness(0, 2), LinkFreshness::NodeDown);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
         QVERIFY(model.failedProbes().empty());
         events.after(1000);
         addProbeResult(events, "a", "g", Verdict::Unreachable);
         model.apply(events.take());
-        QCOMPARE(model.freshness(0, 2), LinkFreshness::Current);
+        QVERIFY(model.failedProbes().empty());
+        model.apply(events.add(events::StatusUpdated{StatusBuilder()}).take());
+        QCOMPARE(model.listTestedLinks().size(), std::size_t{1});
+        const auto recovered = StatusBuilder().recovered("g", events.instant());
+        model.apply(events.add(events::StatusUpdated{recovered}).take());
+        QVERIFY(model.failedProbes().empty());
+        model.apply(addProbeResult(events.after(1000), "a", "g", Verdict::Unreachable).take());
         QCOMPARE(model.failedProbes().size(), std::size_t{1});
     }
 
@@ -165,12 +166,12 @@ private Q_SLOTS:
         StatusBuilder disconnected;
         disconnected.recovered("a", {}).recovered("b", {}).connectionLost(events.instant());
         model.apply(events.add(events::StatusUpdated{disconnected}).take());
-        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::Outdated);
         events.after(1000);
         const auto again =
             StatusBuilder().recovered("a", events.instant()).recovered("b", events.instant());
         model.apply(events.add(events::StatusUpdated{again}).take());
-        QCOMPARE(model.freshness(1, 0), LinkFreshness::DuringOutage);
+        QCOMPARE(model.freshness(1, 0), LinkFreshness::Outdated);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
         QVERIFY(model.failedProbes().empty());
         events.after(1000);

@@ -189,15 +189,6 @@ private Q_SLOTS:
         QVERIFY(m_console->rowCount() > 200 && m_console->rowCount() < 256);
     }
 
-    void countsEachMessageOfAPeerAsUnreadOnce() {
-        apply(EventBuilder().message("a", "x").sent(1, "a", "x").addMessage(makeSpread(1)));
-        apply(EventBuilder().left("a").addMessage(makeSpread(2)));
-        QCOMPARE(m_console->unreadCount(), 2);
-        m_console->clear();
-        QCOMPARE(m_console->unreadCount(), 0);
-        QCOMPARE(m_console->totalCount(), 0);
-    }
-
     void keepsThePayloadWhenAnUpdateIsTruncated() {
         Message record{.id = 7, .time = kStart, .payload = swimscope::base::Bytes(1000)};
         apply(EventBuilder().addMessage(record));
@@ -209,8 +200,10 @@ private Q_SLOTS:
         QCOMPARE(m_console->message(0)->copyCount, 2u);
     }
 
-    void doesNotCountAnUpdateOfADiscardedRowAsUnread() {
+    void doesNotAnnounceAnUpdateOfADiscardedRow() {
+        const QSignalSpy added(&*m_console, &ConsoleModel::sentMessageAdded);
         Message record{.time = kStart,
+                       .direction = swimscope::events::MessageDirection::Outgoing,
                        .payload = swimscope::base::Bytes(ConsoleModel::kMaxPayloadBytes)};
         for (record.id = 1; record.id <= 300; ++record.id) {
             apply(EventBuilder().addMessage(record));
@@ -219,7 +212,7 @@ private Q_SLOTS:
         record.id = 1;
         record.isUpdate = true;
         apply(EventBuilder().addMessage(record));
-        QCOMPARE(m_console->unreadCount(), 300);
+        QCOMPARE(added.count(), 300);
     }
 
     void filtersByNodeTextAndDirection() {
@@ -232,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(matching("!to:db-1 (\"flush 1\" | \"flush 3\")"), "db-10");
         QCOMPARE(matching("from:10.0.0.7 needle"), "10.0.0.7:7946");
         QCOMPARE(matching("flush dir:in"), "db-1|db-10");
-        QCOMPARE(matching("SUSPECT gossip from db"), "web-1");
+        QCOMPARE(matching("SUSPECT gossip by db"), "web-1");
         QCOMPARE(matching("node:y"), "x, y");
     }
 

@@ -32,7 +32,6 @@ private Q_SLOTS:
         MemberViewsModel model;
         QCOMPARE(model.rowCount(), 0);
         QCOMPARE(model.columnCount(), 0);
-        QVERIFY(!model.pollProgress().done);
     }
 
     void storesReportedStates() {
@@ -164,22 +163,6 @@ private Q_SLOTS:
             model.cellDetails(0, model.snapshot().findColumn("a")).partialResponseReason.value(),
             QStringLiteral("truncated response"));
         QVERIFY(toTsv(model.exportRows({0})).contains("truncated response"));
-    }
-
-    void tracksPollProgress() {
-        MemberViewsModel model;
-        QSignalSpy moved(&model, &MemberViewsModel::pollProgressChanged);
-        poller::PollProgress progress;
-        progress.known = 3;
-        progress.answered = 2;
-        EventBuilder events;
-        model.apply(events.add(poller::PollerEvent{progress}).take());
-        QVERIFY(!model.pollProgress().done);
-        progress.done = true;
-        model.apply(events.add(poller::PollerEvent{progress}).take());
-        QVERIFY(model.pollProgress().done);
-        QCOMPARE(moved.count(), 2);
-        QCOMPARE(model.pollProgress().answered, std::size_t{2});
     }
 
     void refreshesOnTimer() {

@@ -45,25 +45,6 @@ private Q_SLOTS:
         QVERIFY(MemberViewsText::describeFirstReport(details).startsWith("db-1 at "));
         QVERIFY(MemberViewsText::describeFirstReport(details).endsWith("(via gossip)"));
     }
-
-    void formatsShortAges() {
-        QCOMPARE(MemberViewsText::formatShortAge(1840ms), QStringLiteral("1.8"));
-        QCOMPARE(MemberViewsText::formatShortAge(45000ms), QStringLiteral("45"));
-        QCOMPARE(MemberViewsText::formatShortAge(600000ms), QStringLiteral("10m"));
-        QCOMPARE(MemberViewsText::formatShortAge(36000000ms), QStringLiteral("10h"));
-        QCOMPARE(MemberViewsText::formatShortAge(-5ms), QStringLiteral("0.0"));
-    }
-
-    void summarizesPollRound() {
-        poller::PollProgress progress;
-        const diagnosis::ResponseCount responses{20, 22};
-        QCOMPARE(MemberViewsText::pollSummary(responses, progress),
-                 QStringLiteral("20/22 responding · polling…"));
-        progress.done = true;
-        progress.elapsed = std::chrono::milliseconds(1900);
-        QCOMPARE(MemberViewsText::pollSummary(responses, progress),
-                 QStringLiteral("20/22 responding · polled in 1.9 s"));
-    }
 };
 
 SWIMSCOPE_GUI_TEST(MemberViewsTextTest)

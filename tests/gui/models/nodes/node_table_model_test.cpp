@@ -167,6 +167,15 @@ private Q_SLOTS:
         QVERIFY(isHighlighted(NodeTableModel::Tags) && isHighlighted(NodeTableModel::Incarnation));
     }
 
+    void offersTheMetadataColumnOnlyForRawMetadata() {
+        EventBuilder events;
+        events.joined("order-service-02", 1, R"({"role":"order"})");
+        applyEvents(events.joined("swimscope-laptop", 1, "{       }"));
+        QVERIFY(!m_model->hasColumnData(NodeTableModel::Tags));
+        applyEvents(events.joined("cache-01", 1, "\x01\xff"));
+        QVERIFY(m_model->hasColumnData(NodeTableModel::Tags));
+    }
+
     void providesFilterVocabulary() {
         EventBuilder events;
         applyEvents(events.joined("web-10", 1, "role=db zone=a").joined("web-9", 1, "role=web"));
@@ -224,9 +233,9 @@ private Q_SLOTS:
         applyEvents(events.joined("a").joined("b").probeAcked("a", 1));
         QSignalSpy changed(m_model.get(), &QAbstractItemModel::dataChanged);
         m_model->tick(kStart + 3000ms);
-        QCOMPARE(changed.count(), 4);
-        QCOMPARE(changed[2].at(0).toModelIndex().column(), int(NodeTableModel::TimeInState));
-        QCOMPARE(changed[3].at(1).toModelIndex().column(), int(NodeTableModel::LastSeen));
+        QCOMPARE(changed.count(), 5);
+        QCOMPARE(changed[3].at(0).toModelIndex().column(), int(NodeTableModel::TimeInState));
+        QCOMPARE(changed[4].at(1).toModelIndex().column(), int(NodeTableModel::LastSeen));
         QCOMPARE(rows(*m_model, {NodeTableModel::Name, NodeTableModel::LastSeen}),
                  (QStringList{"a 3.0 s", "b " + TextFormat::placeholder()}));
     }

@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("–"));
         record.addSample({unixTime(1ms), 800us});
         swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Dead});
-        QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("no response"));
+        QCOMPARE(cellText(record, NodeTableModel::Rtt), TextFormat::placeholder());
         QCOMPARE(cellText(record, NodeTableModel::Loss), QStringLiteral("100"));
         swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Left});
         QCOMPARE(cellText(record, NodeTableModel::Rtt), QStringLiteral("–"));
@@ -158,9 +158,10 @@ private Q_SLOTS:
 
     void alignsNumbersRight() {
         for (int column = 0; column <= NodeTableModel::Tags; ++column) {
-            const bool number = column >= NodeTableModel::Rtt &&
-                                column <= NodeTableModel::Incarnation &&
-                                column != NodeTableModel::SuspectedBy;
+            using enum NodeTableModel::Column;
+            const bool number =
+                QList<int>{Rtt, Loss, Agreement, TimeInState, LastSeen, Flaps, Incarnation}
+                    .contains(column);
             const auto cell =
                 nodeCellData(makeWebNode(), column, Qt::TextAlignmentRole, {}).toInt();
             QCOMPARE((cell & Qt::AlignRight) != 0, number);

@@ -5,6 +5,7 @@
 #include <QJsonObject>
 #include <QSignalSpy>
 
+#include "gui/models/common/text_format.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/status_builder.h"
 #include "tests/gui/support/summary_builder.h"
@@ -25,6 +26,10 @@ class FindingsModelTest : public QObject {
             .toObject();
     }
 
+    static QString cell(const FindingsModel& model, int row, FindingsModel::Column column) {
+        return model.index(row, column).data().toString();
+    }
+
 private Q_SLOTS:
     void listsAnActiveFinding() {
         FindingsModel model;
@@ -34,12 +39,11 @@ private Q_SLOTS:
         events.after(5000);
         model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", since)}).take());
         QCOMPARE(updated.count(), 1);
-        QCOMPARE(model.index(0).data().toString(), QStringLiteral("Node g is down"));
+        QCOMPARE(cell(model, 0, FindingsModel::Title), QStringLiteral("Node g is down"));
         QCOMPARE(model.incidentAt(0).lead->time.from, kStart);
-        QVERIFY(
-            model.index(0).data(Qt::AccessibleTextRole).toString().contains("Warning · Active"));
-        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
-        QCOMPARE(model.countBySeverity(diagnosis::Severity::Critical), 0);
+        QCOMPARE(cell(model, 0, FindingsModel::Ended), "Active");
+        model.tick(kStart + 90s);
+        QCOMPARE(cell(model, 0, FindingsModel::Duration), TextFormat::duration(90s));
         QCOMPARE(model.updatedAt().value(), events.now());
     }
 
@@ -55,14 +59,13 @@ private Q_SLOTS:
                         .take());
         QCOMPARE(model.rowCount(), 2);
         QCOMPARE(model.activeCount(), 1);
-        QCOMPARE(model.countBySeverity(diagnosis::Severity::Warning), 1);
         QCOMPARE(model.incidentAt(1).lead->time.from, kStart);
         QCOMPARE(exported(model, 1)["until"].toString(),
                  QStringLiteral("2026-01-02T03:05:05.000Z"));
         QVERIFY(model.toPlainText(1).contains("ended at 2026-01-02"));
     }
 
-    void listsTheHistoryWithinTheRangeUpToTheCursor() {
+    void listsTheHistoryWithinTheRange() {
         HistoryModel history;
         SummaryBuilder builder;
         const auto add = [&](const char* node, int from, int until) {
@@ -77,20 +80,31 @@ private Q_SLOTS:
         model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
         const auto list = [&] {
             model.setHistory(history);
-            return rows(model, {0}).join("").remove("Node ").remove(" is down");
+            return rows(model, {FindingsModel::Title}).join("").remove("Node ").remove(" is down");
         };
         QCOMPARE(list(), "gba");
-        QVERIFY(
-            !model.index(1, 0).data(FindingsModel::SummaryRole).toString().contains("at least"));
-        QVERIFY(model.index(2, 0)
-                    .data(FindingsModel::SummaryRole)
-                    .toString()
-                    .contains("No longer checked"));
+        QCOMPARE(cell(model, 1, FindingsModel::Duration), TextFormat::duration(100s));
+        QCOMPARE(cell(model, 2, FindingsModel::Ended), "No longer checked");
         history.seek(SummaryBuilder::at(300));
-        QCOMPARE(list(), "ga");
+        QCOMPARE(list(), "gba");
         history.goLive();
         history.setRangeLength(std::chrono::minutes(5));
         QCOMPARE(list(), "gb");
+    }
+
+    void listsALaterFindingWithoutCountingItAsActive() {
+        HistoryModel history;
+        SummaryBuilder()
+            .finding(diagnosis::CauseCode::Dead, "g", diagnosis::Severity::Critical, 400, 600)
+            .load(history);
+        history.seek(SummaryBuilder::at(300));
+        FindingsModel model;
+        model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().healthy()}).take());
+        model.setHistory(history);
+        QCOMPARE(model.rowCount(), 1);
+        QCOMPARE(model.activeCount(), 0);
+        QVERIFY(cell(model, 0, FindingsModel::Ended).startsWith("after "));
+        QVERIFY(!model.acknowledgmentAt(0).findingId);
     }
 
     void showsTheLastPeriodOfARepeatedIncident() {
@@ -104,10 +118,10 @@ private Q_SLOTS:
         FindingsModel model;
         model.apply(EventBuilder().after(90000).add(events::StatusUpdated{status}).take());
         QCOMPARE(model.rowCount(), 1);
-        const QString summary = model.index(0).data(FindingsModel::SummaryRole).toString();
-        for (const recording::FindingSpan* span : model.incidentAt(0).spans) {
-            QVERIFY2(summary.contains(FindingsModel::summarize(*span)), qPrintable(summary));
-        }
+        const recording::TimeRange extent = model.incidentAt(0).extent;
+        QCOMPARE(cell(model, 0, FindingsModel::Began), TextFormat::shortTime(extent.from));
+        QCOMPARE(cell(model, 0, FindingsModel::Ended), TextFormat::shortTime(extent.from + 70s));
+        QCOMPARE(cell(model, 0, FindingsModel::Duration), "2 findings");
     }
 
     void indexesFollowFindings() {

@@ -4,7 +4,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QTableWidget>
 #include <string_view>
 
 #include "engine/app_protocols/tags.h"
@@ -26,13 +25,22 @@ class JoinDialogTest : public QObject {
         return plan;
     }
     static QStringList readComparison(const JoinDialog& dialog) {
-        const auto* table = dialog.findChild<QTableWidget*>("joinComparison");
+        const auto cells = dialog.findChildren<QLabel*>("joinFieldCell");
         QStringList rows;
-        for (int row = 0; table != nullptr && row < table->rowCount(); ++row) {
-            rows << table->item(row, 0)->text() + '|' + table->item(row, 1)->text() + '|' +
-                        table->item(row, 2)->text();
+        for (const QLineEdit* field : dialog.findChildren<QLineEdit*>("joinField")) {
+            const qsizetype key = 3 + 2 * rows.size();
+            rows << cells[key]->text() + '|' + cells[key + 1]->text() + '|' +
+                        (field->text().isEmpty() ? field->placeholderText() : field->text());
         }
         return rows;
+    }
+    static void typeFields(const JoinDialog& dialog, QStringList values) {
+        for (QLineEdit* field : dialog.findChildren<QLineEdit*>("joinField")) {
+            field->setFocus();
+            field->selectAll();
+            QTest::keyClick(field, Qt::Key_Delete);
+            QTest::keyClicks(field, values.takeFirst());
+        }
     }
 
 private Q_SLOTS:
@@ -54,7 +62,8 @@ private Q_SLOTS:
             }
             return texts.join('|');
         };
-        QCOMPARE(readLabels(), "Dials 10.0.0.1:80.|Merges. Forever.|Node name");
+        QVERIFY(readLabels().startsWith("Dials 10.0.0.1:80.|Merges. Forever.|"));
+        QVERIFY(!readLabels().contains("Minor."));
         QVERIFY(dialog.findChild<QWidget*>("joinComparison")->isVisible());
         dialog.findChild<QPushButton*>("joinDetailsButton")->click();
         QVERIFY(readLabels().contains("Reason.") && readLabels().contains("Minor."));
@@ -81,12 +90,70 @@ private Q_SLOTS:
         JoinDialog dialog(makePlan("\x82\xa2id\x07\xa4role\xa2"
                                    "db"),
                           "kv", false, nullptr);
-        QCOMPARE(readComparison(dialog),
-                 (QStringList{"Format differs|msgpack|JSON", "id|7|Missing", "role|db|Missing"}));
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|Missing"}));
         dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText(R"({"role": "monitor"})");
-        QCOMPARE(readComparison(dialog),
-                 (QStringList{"Format differs|msgpack|JSON", "id|7|Missing", "role|db|monitor"}));
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|monitor"}));
+        QVERIFY(dialog.findChild<QLabel*>("joinFieldNote")->text().contains("uses msgpack"));
         QVERIFY(dialog.findChild<QLabel*>("joinOtherRisks")->text().contains("Damage"));
+    }
+
+    void fieldsTakeTheTypesAndNestingOfThePeer() {
+        events::JoinPlan plan =
+            makePlan("{\"a.b\":\"1\",\"http\":{\"port\":80,\"tls\":true},\"role\":\"db\"}");
+        plan.meta = base::toBytes("{       }");
+        const JoinDialog dialog(plan, "kv", false, nullptr);
+        typeFields(dialog, {"2", "8080", "false", "on call"});
+        QVERIFY(dialog.edits().meta ==
+                base::toBytes(
+                    "{       \"a.b\":\"2\",\"http\":{\"port\":8080,\"tls\":false},\"role\":\"on "
+                    "call\"}"));
+        typeFields(dialog, {"", "", "", ""});
+        QVERIFY(dialog.edits() == JoinConsent());
+    }
+
+    void fieldsTakeTheFormatOfThePeer() {
+        const auto enterId = [](const events::JoinPlan& plan) {
+            const JoinDialog dialog(plan, "kv", false, nullptr);
+            typeFields(dialog, {"8"});
+            return dialog.edits().meta;
+        };
+        QVERIFY(enterId(makePlan("\x81\xa2id\x07")) == base::toBytes("\x81\xa2id\x08"));
+        QVERIFY(enterId(makePlan("id=7")) == base::toBytes("id=8"));
+        events::JoinPlan serf = makePlan("");
+        serf.app = "serf";
+        serf.meta = app_protocols::encodeTagMap({{"swimscope", "1"}});
+        serf.peerMeta = app_protocols::encodeTagMap({{"id", "7"}});
+        QVERIFY(enterId(serf) == app_protocols::encodeTagMap({{"id", "8"}, {"swimscope", "1"}}));
+    }
+
+    void typingMovesNothing() {
+        events::JoinPlan plan = makePlan("{\"role\":\"db\"}");
+        plan.risks.front().kind = events::JoinRisk::Kind::MissingFields;
+        JoinDialog dialog(plan, "kv", false, nullptr);
+        dialog.show();
+        const auto measure = [&dialog] {
+            QCoreApplication::processEvents();
+            return QRect(dialog.findChild<QWidget*>("joinField")->mapTo(&dialog, QPoint()),
+                         dialog.size());
+        };
+        const QRect before = measure();
+        typeFields(dialog, {QString(520, 'x')});
+        QVERIFY(dialog.findChild<QLabel*>("joinFieldNote")->text().startsWith("Invalid size"));
+        QVERIFY(!dialog.findChild<QPushButton*>("confirmDo")->isEnabled());
+        dialog.findChild<QLineEdit*>("joinName")->clear();
+        QCOMPARE(measure(), before);
+    }
+
+    void detailsScrollToTheEditor() {
+        std::string tags;
+        for (int i = 0; i < 60; ++i) {
+            tags += "k" + std::to_string(i) + "=1 ";
+        }
+        JoinDialog dialog(makePlan(tags), "kv", false, nullptr);
+        dialog.show();
+        dialog.findChild<QPushButton*>("joinDetailsButton")->click();
+        const QWidget& editor = *dialog.findChild<QWidget*>("joinMetaText");
+        QTRY_COMPARE(editor.visibleRegion().boundingRect(), editor.rect());
     }
 
     void updatesTheRiskOfMissingFields() {
@@ -104,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(risk.text().contains("no value for role"));
         meta.setPlainText("{\"id\":3,\"role\":4}");
         QVERIFY(!risk.text().contains("no value"));
-        QVERIFY(dialog.findChild<QLabel*>("joinMainRisk")->isHidden());
+        QVERIFY(dialog.findChild<QLabel*>("joinMainRisk")->text().isEmpty());
         QCOMPARE(readComparison(dialog), (QStringList{"id|1|3", "role|2|4"}));
     }
 

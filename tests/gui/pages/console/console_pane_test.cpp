@@ -1,23 +1,23 @@
 #include "gui/pages/console/console_pane.h"
 
+#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
-#include <QTabBar>
 #include <QTableView>
 #include <QToolButton>
 
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/console/message_composer.h"
-#include "gui/widgets/click_guard.h"
+#include "gui/pages/console/message_inspector.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/painted_text.h"
-#include "tests/gui/support/slow_click.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/truncated_text.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -34,7 +34,19 @@ class ConsolePaneTest : public QObject {
     QTableView& table() { return *m_view->findChild<QTableView*>("messageTable"); }
     QPlainTextEdit& editor() { return *m_view->findChild<QPlainTextEdit*>("payloadText"); }
     QPushButton& replyButton() { return *m_view->findChild<QPushButton*>("replyButton"); }
-    QTableView& recipientTable() { return *m_view->findChild<QTableView*>("recipientTable"); }
+    QTableView& deliveryList() { return *m_view->findChild<QTableView*>("deliveryList"); }
+    QStringList deliveryRows() {
+        return rows(*deliveryList().model(), {0}).replaceInStrings(QChar(QChar::Nbsp), " ");
+    }
+    QPushButton& newRowsButton() { return *m_view->findChild<QPushButton*>("consoleNewRows"); }
+    void addRows(EventBuilder& builder, int count) {
+        const int before = table().verticalScrollBar()->maximum();
+        for (int i = 0; i < count; ++i) {
+            builder.message("order-service-02", "flush");
+        }
+        m_model->apply(builder.take());
+        QTRY_VERIFY(table().verticalScrollBar()->maximum() > before);
+    }
     static swimscope::events::RecipientResult failure(const char* node, const char* reason) {
         return {node, DeliveryEvidence::SendFailed, 1ms, swimscope::base::verbatim(reason)};
     }
@@ -53,7 +65,6 @@ class ConsolePaneTest : public QObject {
     bool showsPlaceholder() { return !m_view->findChild<QLabel*>("messagesEmpty")->isHidden(); }
 
 private Q_SLOTS:
-    void initTestCase() { installClickGuard(); }
     void init() {
         m_view.reset();
         m_model = std::make_unique<ConsoleModel>();
@@ -64,6 +75,9 @@ private Q_SLOTS:
     }
 
     void explainsEmptyHistory() {
+        m_model->apply(EventBuilder().probeAcked("c", 1).take());
+        m_model->setFilter({});
+        QCOMPARE(m_view->findChild<QLabel*>("messagesEmpty")->text(), "No events or messages.");
         QVERIFY(showsPlaceholder());
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         QVERIFY(!showsPlaceholder());
@@ -78,31 +92,28 @@ private Q_SLOTS:
                            .recipients(1, {.confirmed = 2, .sent = 2, .unknown = 1})
                            .take());
         QTRY_VERIFY(findText("5 nodes: 2 confirmed, 2 sent, 1 unknown"));
-        m_view->resize(712, 300);
-        table().selectRow(0);
-        QTRY_VERIFY(table().isColumnHidden(ConsoleRow::Call));
-        QVERIFY(table().columnWidth(ConsoleRow::Detail) >= 100);
     }
 
     void followsTheSpreadOfTheSelectedMessage() {
         swimscope::events::MessageRecord spread{
             .id = 1,
             .time = kStart,
-            .recipients = {{"c"}},
-            .counts = {.unknown = 1},
+            .recipients = {{"b", DeliveryEvidence::PacketSent}, {"c"}},
+            .counts = {.sent = 1, .unknown = 1},
             .transmissions = {{0ms, "a", "b", /*isTcp=*/false, /*isFirstCopy=*/true}},
             .caveat = swimscope::base::verbatim("One host")};
         const auto update = [&] { m_model->apply(EventBuilder().addMessage(spread).take()); };
         update();
         table().selectRow(0);
+        QCOMPARE(deliveryRows(), (QStringList{"First copy from a", "b +0 ms"}));
+        const QSignalSpy selected(&m_view->inspector(), &InspectorView::itemSelected);
         spread.transmissions.push_back({210ms, "b", "a"});
         update();
-        const auto* copies = m_view->findChild<QTableView*>("transmissionTable");
-        QVERIFY(copies->isVisible());
-        QCOMPARE(rows(*copies->model(), {0, 1, 2, 3}),
-                 (QStringList{"+0 ms a b First", "+210 ms b a Duplicate", "– – c None seen"}));
-        QCOMPARE(m_view->findChild<QLabel*>("inspectorResult")->text(),
-                 "No copy seen to c. One host.");
+        QCOMPARE(deliveryRows(),
+                 (QStringList{"Unknown · No copy seen", "c", "First copy from a", "b +0 ms"}));
+        QCOMPARE(m_view->findChild<QLabel*>("deliveryReach")->text(), "Sent to 1 of 2");
+        QCOMPARE(m_view->findChild<QLabel*>("deliveryCaveats")->text(), "One host.");
+        QCOMPARE(selected.count(), 0);
     }
 
     void listsAPeerThatDidNotCloseTheConnectionFirst() {
@@ -112,23 +123,29 @@ private Q_SLOTS:
                            .recipients(1, {.sent = 2}, {{"a", TcpClosed}, {"b", TcpWritten}})
                            .take());
         table().selectRow(0);
-        const auto* recipients = m_view->findChild<QTableView*>("recipientTable");
-        QCOMPARE(recipients->model()->index(0, 0).data().toString(), "b");
+        QCOMPARE(deliveryRows().value(1), "b");
     }
 
-    void showsTheRecipientsOfAMessageJustSentAfterAClick() {
-        for (const swimscope::swim::CommandId id : {1u, 2u}) {
-            m_view->composer().send({{"db-1"}, "x"});
-            EventBuilder builder;
-            m_model->apply(builder.sent(id, "db-1", "x").take());
-            m_model->apply(builder.recipients(id, {.unknown = 1}, {{"db-1"}}).take());
-            QVERIFY(!recipientTable().isVisible());
-            QTest::mouseClick(table().viewport(), Qt::LeftButton, {},
-                              table().visualRect(table().currentIndex()).center());
-            QVERIFY(recipientTable().isVisible());
-            m_view->findChild<QTabBar*>()->setCurrentIndex(1);
-            QVERIFY(!recipientTable().isVisible());
-        }
+    void keepsASentMessageSelectedUntilItIsDismissed() {
+        const QSignalSpy selected(&m_view->inspector(), &InspectorView::itemSelected);
+        m_view->composer().send({{"db-1"}, "x"});
+        m_model->apply(EventBuilder().sent(1, "db-1", "x").take());
+        QCOMPARE(selected.count(), 1);
+        QTest::mouseClick(table().viewport(), Qt::LeftButton, {},
+                          table().visualRect(table().currentIndex()).center());
+        QVERIFY(m_view->inspector().message());
+        Q_EMIT m_view->inspector().dismissed();
+        QVERIFY(!table().selectionModel()->hasSelection());
+    }
+
+    void clearsTheInspectorWhenTheMessageIsHidden() {
+        const QSignalSpy cleared(&m_view->inspector(), &InspectorView::itemCleared);
+        m_model->apply(EventBuilder().sent(1, "db-1", "flush").take());
+        m_view->selectMessage(0);
+        m_model->setFilter("flush");
+        QCOMPARE(cleared.count(), 0);
+        m_model->setFilter("other");
+        QCOMPARE(cleared.count(), 1);
     }
 
     void escapeDeselectsTheMessage() {
@@ -140,25 +157,33 @@ private Q_SLOTS:
         }
     }
 
-    void followsNewRowsUnlessScrolledUp() {
+    void countsNewRowsWhileScrolledUp() {
         QScrollBar& bar = *table().verticalScrollBar();
         EventBuilder builder;
-        const auto addRows = [&] {
-            const int before = bar.maximum();
-            for (int i = 0; i < 50; ++i) {
-                builder.left("a");
-            }
-            m_model->apply(builder.take());
-            QTRY_VERIFY(bar.maximum() > before);
-        };
-        addRows();
-        QCOMPARE(bar.value(), bar.maximum());
+        addRows(builder, 50);
+        QVERIFY(!newRowsButton().isVisible());
         bar.setValue(0);
-        addRows();
+        QVERIFY(newRowsButton().isVisible());
+        addRows(builder, 3);
         QCOMPARE(bar.value(), 0);
-        bar.setValue(bar.maximum());
-        addRows();
+        QCOMPARE(newRowsButton().text(), "3 new ↓");
+        newRowsButton().click();
+        addRows(builder, 3);
         QCOMPARE(bar.value(), bar.maximum());
+        QVERIFY(!newRowsButton().isVisible());
+    }
+
+    void clipsNoRowAndFollowsAfterAClickOnTheTopRow() {
+        EventBuilder builder;
+        for (const int height : {240, 251, 233}) {
+            m_view->resize(939, height);
+            addRows(builder, 50);
+            QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, {20, 1});
+            QTRY_COMPARE(table().visualRect(table().currentIndex()).top(), 0);
+            // Qt does this after the double-click interval.
+            table().scrollTo(table().currentIndex());
+            QCOMPARE(table().verticalScrollBar()->value(), table().verticalScrollBar()->maximum());
+        }
     }
 
     void togglesSelectRows() {
@@ -167,31 +192,53 @@ private Q_SLOTS:
         m_model->apply(records);
         for (const auto& [toggle, nodes] :
              {std::pair{"showNodes", "bd"}, {"showRoutine", "bcd"}, {"showMessages", "bc"}}) {
-            m_view->findChild<QToolButton*>(toggle)->click();
+            m_view->findChild<QAction*>(toggle)->trigger();
             QCOMPARE(rows(*table().model(), {ConsoleRow::Node}).join(""), nodes);
         }
     }
 
-    void activatingAnEventSeeksToIt() {
-        m_model->apply(EventBuilder().joined("a").add(swimscope::diagnosis::FindingEvent{}).take());
+    void anEventSelectsItsSubjectAndSeeksWhenActivated() {
+        auto records = EventBuilder().message("a", "x").joined("a").take();
+        const auto later = kStart + 1h;
+        records.push_back({.wallTime = later,
+                           .value = swimscope::events::JournalEntry{
+                               .time = later,
+                               .kind = swimscope::events::JournalKind::FindingResolved,
+                               .nodes = {"a"},
+                               .findingId = "down:a"}});
+        m_model->apply(records);
         const QSignalSpy times(m_view.get(), &ConsolePane::timeRequested);
-        const QSignalSpy findings(m_view.get(), &ConsolePane::findingsRequested);
-        for (const int row : {0, 1}) {
-            table().selectRow(row);
-            Q_EMIT table().doubleClicked(table().currentIndex());
-            QCOMPARE(times.count(), row + 1);
-            QCOMPARE(findings.count(), row);
-        }
+        const QSignalSpy nodes(m_view.get(), &ConsolePane::nodeSelected);
+        const QSignalSpy findings(m_view.get(), &ConsolePane::findingSelected);
+        table().selectRow(0);
+        table().selectRow(1);
+        Q_EMIT m_view->inspector().dismissed();
+        QVERIFY(table().selectionModel()->hasSelection());
+        table().selectRow(2);
+        QCOMPARE(nodes.count(), 1);
+        QCOMPARE(findings.value(0).value(0).toString(), "down:a");
+        QCOMPARE(times.count(), 0);
+        Q_EMIT table().doubleClicked(table().currentIndex());
+        QCOMPARE(times.count(), 1);
     }
 
-    void uuidNamesLeaveSpaceForThePayload() {
-        m_view->resize(1100, 300);
-        m_model->apply(EventBuilder()
-                           .message("0b7e7dee-87b4-4c5e-9f1a-3d2c6a51e0aa", std::string(80, 'x'))
-                           .take());
+    void keepsTheTimeAndTheNameInANarrowPane() {
+        m_view->resize(600, 240);
+        m_model->apply(EventBuilder().message("payment-service-04", std::string(80, 'x')).take());
         table().selectRow(0);
-        QTRY_VERIFY(table().columnWidth(ConsoleRow::Detail) >
-                    table().columnWidth(ConsoleRow::Node));
+        QTRY_VERIFY(findText("payment-service-04"));
+        QVERIFY(findText(m_model->at(0).text(ConsoleRow::Time)));
+        QVERIFY(!findText("NotifyMsg"));
+        m_view->resize(1400, 240);
+        QTRY_VERIFY(findText("NotifyMsg"));
+    }
+
+    void showsAndFindsTheAddressOfAGeneratedName() {
+        m_model->apply(EventBuilder().joined("01MBBVZZTW7X4C69SKC8NVVKZX").take());
+        const QString address =
+            QString::fromStdString(m_model->at(0).entry()->identity->address().toString());
+        m_model->setFilter(QString("node:\"%1\"").arg(address));
+        QTRY_VERIFY(findText(address));
     }
 
     void shortensThePlaceholderOfANarrowPayloadField() {
@@ -204,7 +251,6 @@ private Q_SLOTS:
     void editsMessageAsNew() {
         m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
         auto* edit = m_view->findChild<QPushButton*>("editAsNewButton");
-        QVERIFY(!edit->isVisible());
         table().selectRow(0);
         QVERIFY(edit->isEnabled());
         edit->click();
@@ -212,14 +258,17 @@ private Q_SLOTS:
                  QStringLiteral("hello"));
     }
 
-    void doubleClickRepliesAndKeepsTheDraft() {
+    void doubleClickOpensTheInspectorAndReplyKeepsTheDraft() {
         m_model->apply(EventBuilder().message("web-1", "pong").take());
         editor().setPlainText("my draft");
+        const QSignalSpy activated(&m_view->inspector(), &InspectorView::itemActivated);
         const QPoint row = table().visualRect(table().model()->index(0, 0)).center();
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, row);
         QTest::mouseDClick(table().viewport(), Qt::LeftButton, {}, row);
+        QCOMPARE(activated.count(), 1);
+        replyButton().click();
         QCOMPARE(editor().toPlainText(), QStringLiteral("my draft"));
-        QCOMPARE(m_view->findChild<QPushButton*>("sendButton")->text(), "Send to web-1");
+        QCOMPARE(m_view->findChild<QLineEdit*>("recipientText")->accessibleDescription(), "web-1");
     }
 
     void cannotReplyToUnknownSender() {
@@ -266,22 +315,21 @@ private Q_SLOTS:
         QCOMPARE(inspected(), "plain");
     }
 
-    void listsRecipientsWorstFirstAndKeepsTheSelection() {
+    void listsRecipientsWorstFirstAndGroupsEqualEvidence() {
         EventBuilder events;
         events.sent(1, "", "", Delivery::Query, "load")
             .recipients(1, {.unknown = 3}, {{"a"}, {"b"}, {"c"}});
         m_model->apply(events.take());
         table().selectRow(0);
-        recipientTable().selectRow(0);
+        const QString unknown = "Unknown · No evidence; the node may still have the message";
+        QCOMPARE(deliveryRows(), (QStringList{unknown, "a", "b", "c"}));
         events.recipients(1, {.confirmed = 1, .failed = 1, .unknown = 1},
                           {{"a", DeliveryEvidence::Responded, 12ms, {}, {'4', '2'}},
                            {"b"},
                            failure("c", "refused")});
         m_model->apply(events.take());
-        QCOMPARE(
-            rows(*recipientTable().model(), {0, 1, 2}).replaceInStrings(QChar(QChar::Nbsp), " "),
-            (QStringList{"c Failed 1.0 ms", "b Unknown –", "a Confirmed 12.0 ms"}));
-        QCOMPARE(m_view->findChild<QLabel*>("inspectorEvidence")->text(), "a: Response: 42");
+        QCOMPARE(deliveryRows(), (QStringList{"Failed · refused", "c 1 ms", unknown, "b",
+                                              "Confirmed · Response: 42", "a 12 ms"}));
     }
 
     void showsOnlyTheReasonOfASendFailure() {
@@ -291,9 +339,7 @@ private Q_SLOTS:
         m_model->apply(
             EventBuilder().sent(1, "n5", "x").recipients(1, {.failed = 1}, {result}).take());
         table().selectRow(0);
-        const QModelIndex evidence = recipientTable().model()->index(0, 3);
-        QCOMPARE(evidence.data().toString(), "refused");
-        QVERIFY(evidence.data(Qt::ToolTipRole).toString().contains("refused"));
+        QCOMPARE(deliveryRows().value(0), "Failed · refused");
     }
 
     void addressesABroadcastToItsUnknownNodes() {
@@ -317,10 +363,6 @@ private Q_SLOTS:
         QCOMPARE(message.payload, QByteArray("flush"));
         QCOMPARE(message.delivery, Delivery::Reliable);
 
-        m_view->findChild<QAbstractButton*>("closeInspectorButton")->click();
-        QVERIFY(!resend.isVisible());
-        QTRY_VERIFY(findText("2 nodes: 1 sent, 1 unknown"));
-
         m_model->apply(events.sent(3, "web-1", "other", Delivery::Reliable).take());
         table().selectRow(0);
         QVERIFY(!resend.isHidden());
@@ -329,37 +371,20 @@ private Q_SLOTS:
         QVERIFY(resend.isHidden());
     }
 
-    void doubleClickOnARowSparesTheButtonThatAppears() {
+    void addressesNoFollowUpToANodeThatIsGone() {
         EventBuilder events;
-        for (swimscope::swim::CommandId id = 1; id <= 40; ++id) {
-            events.sent(id, "", "flush", Delivery::Broadcast)
-                .recipients(id, {.unknown = 1}, {{"web-1"}});
+        events.joined("order-service-02").joined("order-service-03");
+        events.sent(1, "", "flush", Delivery::Broadcast)
+            .recipients(1, {.unknown = 3},
+                        {{"order-service-02"}, {"order-service-03"}, {"order-service-04"}});
+        m_model->apply(events.left("order-service-03").take());
+        for (int row = 0; row < m_model->rowCount(); ++row) {
+            if (m_model->message(row)) {
+                table().selectRow(row);
+            }
         }
-        m_model->apply(events.take());
-        // The inspector opens below the log.
-        m_view->resize(800, 600);
-        QVERIFY(QTest::qWaitForWindowExposed(m_view.get()));
-        QSignalSpy sent(&m_view->composer(), &MessageComposer::sendRequested);
-        auto* resend = m_view->findChild<QPushButton*>("resendToUnknownButton");
-        table().selectRow(0);
-        QCoreApplication::processEvents();
-        const QPoint point = resend->mapTo(m_view.get(), resend->rect().center());
-        table().clearSelection();
-        QTRY_COMPARE(m_view->childAt(point), table().viewport());
-
-        clickSlowly(*m_view->windowHandle(), point, 2);
-        QCOMPARE(m_view->childAt(point), resend);
-        QCOMPARE(sent.count(), 0);
-        clickSlowly(*m_view->windowHandle(), point, 2);
-        QCOMPARE(sent.count(), 2);
-    }
-
-    void keepsItsRowsInPlaceWhileTyping() {
-        QCoreApplication::processEvents();
-        const int height = m_view->composer().sizeHint().height();
-        QTest::keyClicks(m_view->composer().findChild<QWidget*>("payloadText"), "hello");
-        QCoreApplication::processEvents();
-        QCOMPARE(m_view->composer().sizeHint().height(), height);
+        QCOMPARE(m_view->findChild<QPushButton*>("resendToUnknownButton")->text(),
+                 "Send to 1 more over TCP");
     }
 
     void listsTheSendersOfCopies() {
@@ -372,27 +397,44 @@ private Q_SLOTS:
                                        {.address = {host, 2}}}});
         m_model->apply(events.take());
         table().selectRow(0);
-        const auto& senders = *m_view->findChild<QTableView*>("senderTable");
-        m_view->findChild<QTabBar*>()->setCurrentIndex(0);
-        QVERIFY(senders.isVisible());
-        QCOMPARE(rows(*senders.model(), {0, 1}), (QStringList{"db-1 2", "10.0.0.1:2 1"}));
+        QCOMPARE(deliveryRows(), (QStringList{"db-1 2×", "10.0.0.1:2 1×"}));
     }
 
-    void showsResultsAndFailureReasonInASmallWindow() {
-        m_view->resize(976, 215);
+    void fitsANarrowInspector() {
         EventBuilder events;
-        events.sent(1, "a", "x");
-        events.recipients(1, {.failed = 2}, {failure("a", "timeout"), failure("b", "refused")});
+        events.sent(1, "payment-service-04", std::string(20, '\xff'));
+        events.recipients(
+            1, {.failed = 2},
+            {failure("order-service-02", "connection refused"),
+             failure("payment-service-04",
+                     "no response from [2001:db8:85a3:8d3:1319:8a2e:370:7348]:7946")});
         m_model->apply(events.take());
         table().selectRow(0);
-        auto& results = recipientTable();
-        QTRY_VERIFY(results.viewport()->visibleRegion().boundingRect().height() >=
-                    2 * results.rowHeight(0));
+        m_view->inspector().resize(InspectorView::kMinWidth, 600);
+        m_view->inspector().show();
+        QTRY_COMPARE(findTruncatedText(m_view->inspector(), Tooltips::NotAllowed).join('\n'), "");
+        QCOMPARE(deliveryList().verticalScrollBar()->maximum(), 0);
+    }
 
-        const auto& evidence = *m_view->findChild<QLabel*>("inspectorEvidence");
-        QCOMPARE(evidence.text(), "a: timeout");
-        results.selectRow(1);
-        QCOMPARE(evidence.text(), "b: refused");
+    void scrollsThroughManyRecipientsByKeyboard() {
+        std::vector<swimscope::events::RecipientResult> results;
+        for (int i = 0; i < 500; ++i) {
+            results.push_back({"payment-service-" + std::to_string(i)});
+        }
+        m_model->apply(EventBuilder()
+                           .sent(1, "", "x", Delivery::Broadcast)
+                           .recipients(1, {.unknown = 500}, results)
+                           .take());
+        table().selectRow(0);
+        m_view->inspector().resize(340, 600);
+        m_view->inspector().show();
+        QCoreApplication::processEvents();
+        for (int page = 0; page < 30; ++page) {
+            QTest::keyClick(m_view->findChild<QWidget*>("messageScroll"), Qt::Key_PageDown);
+        }
+        const QRect visible = deliveryList().viewport()->visibleRegion().boundingRect();
+        QCOMPARE(deliveryList().indexAt(visible.bottomLeft()).data().toString(),
+                 "payment-service-499");
     }
 
     void paintsItsRows() {

@@ -74,15 +74,17 @@ private Q_SLOTS:
         m_composer->setNodes({"db-1", "web-1"});
         m_composer->setLocks({}, {});
         m_composer->setTarget("db-1");
+        m_composer->resize(939, 50);
         m_composer->show();
     }
 
     void growsOnlyForSeveralLines() {
         m_composer->resize(1000, 200);
-        QTRY_VERIFY(m_composer->sizeHint().height() < 3 * sendButton().height());
+        QTRY_VERIFY(m_composer->sizeHint().height() < 2 * sendButton().height());
         const int height = m_composer->sizeHint().height();
         QTest::keyClicks(&editor(), "hello");
-        QVERIFY(m_composer->findChild<QLabel*>("sizeMeter")->isVisible());
+        QCoreApplication::processEvents();
+        QCOMPARE(m_composer->sizeHint().height(), height);
         pressCtrlEnter();
         QTRY_COMPARE(m_composer->sizeHint().height(), height);
         editor().setPlainText("a\nb\nc");
@@ -112,6 +114,21 @@ private Q_SLOTS:
         QCOMPARE(press(Qt::Key_Return), "c");
         QCOMPARE(sent.count(), 2);
         QCOMPARE(press(Qt::Key_Down), "");
+    }
+
+    void replacesOnlyAnEmptyDraftWithTheLock() {
+        m_composer->activateWindow();
+        m_composer->setFocus();
+        QTRY_VERIFY(editor().hasFocus());
+        lock("Join first.", SendLock::Remedy::Join);
+        QVERIFY(!editor().isVisible());
+        QCOMPARE(text("composerLock"), "Join first.");
+        m_composer->setLocks({}, {});
+        QVERIFY(editor().hasFocus());
+        editor().setPlainText("draft");
+        lock("Join first.");
+        QVERIFY(editor().isVisible());
+        QVERIFY(m_composer->findChild<QLabel*>("composerNote")->isVisible());
     }
 
     void indicatesHiddenOptions() {
@@ -477,7 +494,7 @@ private Q_SLOTS:
     void keepsRecipientWhenNodesChange() {
         m_composer->setTarget("web-1");
         m_composer->setNodes({"a", "db-1", "web-1"});
-        QCOMPARE(sendButton().text(), "Send to web-1");
+        QCOMPARE(recipients().accessibleDescription(), "web-1");
         m_composer->setNodes({"a"});
         QCOMPARE(m_composer->validationError(), "Unknown node: web-1");
     }

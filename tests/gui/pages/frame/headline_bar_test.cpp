@@ -42,7 +42,7 @@ private Q_SLOTS:
 
     void tintsStaleData() {
         applyStatus(StatusBuilder().healthy());
-        QCOMPARE(background(), theme().window);
+        QCOMPARE(background(), theme().okTint);
         applyStatus(StatusBuilder().connectionLost({}).headline(diagnosis::Health::Incomplete,
                                                                 base::phrase("sample headline")));
         QCOMPARE(background(), theme().infoTint);

@@ -8,13 +8,6 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
-#include "gui/pages/connectivity/connectivity_page.h"
-#include "gui/pages/console/console_pane.h"
-#include "gui/pages/findings/findings_page.h"
-#include "gui/pages/frame/side_bar.h"
-#include "gui/pages/member_views/member_views_page.h"
-#include "gui/pages/nodes/nodes_pane.h"
-#include "gui/pages/timeline/timeline_page.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 
@@ -34,28 +27,6 @@ class SessionPagesTest : public QObject {
     HistoryModel m_history;
 
 private Q_SLOTS:
-    void showsSelectedPage() {
-        SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_console, m_packets,
-                            m_status, m_history});
-        pages.resize(1100, 600);
-        pages.show();
-        QCOMPARE(pages.currentIndex(), int(SideBar::Cluster));
-        pages.setCurrentIndex(SideBar::Timeline);
-        QVERIFY(pages.timeline().isVisible());
-        pages.setCurrentIndex(SideBar::Cluster);
-        QVERIFY(pages.nodes().isVisible());
-        pages.setCurrentIndex(SideBar::State);
-        QVERIFY(!pages.nodes().isVisible());
-        pages.setCurrentIndex(SideBar::MemberViews);
-        QVERIFY(pages.memberViews().isVisible());
-        pages.setCurrentIndex(SideBar::Connectivity);
-        QVERIFY(pages.connectivity().isVisible());
-        pages.setCurrentIndex(SideBar::Findings);
-        QVERIFY(pages.findings().isVisible());
-        pages.setCurrentIndex(SideBar::Cluster);
-        QCOMPARE(pages.currentIndex(), int(SideBar::Cluster));
-        QVERIFY(pages.messages().isVisible());
-    }
 
     void hasAccessibleNames() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_console, m_packets,

@@ -67,9 +67,9 @@ private Q_SLOTS:
         EventBuilder builder;
         m_status.apply(builder.started("scope").take());
         connectionTextFor(events::ConnectionState::Kind::Joined);
-        QCOMPARE(label("statusHealth").text(), QStringLiteral("Local health OK"));
+        QVERIFY(label("statusHealth").isHidden());
         connectionTextFor(events::ConnectionState::Kind::Alone);
-        QCOMPARE(label("statusHealth").text(), QStringLiteral("No live peers"));
+        QVERIFY(label("statusHealth").isHidden());
         connectionTextFor(events::ConnectionState::Kind::Joined);
         QVERIFY(!label("statusFlow").isHidden());
         QVERIFY(label("statusCluster").text().contains("Plain memberlist"));

@@ -13,7 +13,8 @@ class MapPainterTest : public QObject {
     Q_OBJECT
 
     using Form = MapLayout::Form;
-    static constexpr QSize kPane{520, 285};
+    static constexpr QSize kSmall{760, 180};
+    static constexpr QSize kPane{939, 310};
     static constexpr QSize kMaximized{1100, 520};
 
     /// Returns the local node and `count` - 1 peers. `variant` is "zones", "long", "partition",
@@ -22,10 +23,9 @@ class MapPainterTest : public QObject {
         const QHash<QString, int> groupCounts{{"partition", 2}, {"flat", 1}, {"racks", 125}};
         const int groups = std::min(count - 1, groupCounts.value(variant, 3));
         const std::string prefix =
-            variant == "long" ? "loki-ingester-production-7d9f8b6c5d-" : "web-";
+            variant == "long" ? "loki-ingester-production-7d9f8b6c5d-" : "payment-service-";
         const QString zone = variant == "long" ? "northamerica-northeast-%1" : "us-east-%1";
         MapScene scene;
-        scene.center = {QString::fromStdString(prefix + "0"), "local node"};
         MapSnapshot& map = scene.map;
         map.localNode = 0;
         for (int i = 0; i < groups; ++i) {
@@ -42,8 +42,7 @@ class MapPainterTest : public QObject {
         if (variant == "partition" && groups > 1) {
             map.partition = {2, 12, 12};
         }
-        assignGroupColors(scene);
-        scene.layout = layOutMap(map, makeMapMetrics(size, scene.center));
+        scene.layout = layOutMap(map, makeMapMetrics(size, scene.host));
         return scene;
     }
 
@@ -61,7 +60,7 @@ class MapPainterTest : public QObject {
                             .stateText = "dead"};
             scene.map.brokenLinks = {{1, 5, true}};
         }
-        scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.center));
+        scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.host));
     }
 
     static void savePicture(const MapScene& scene, const QSize& size) {
@@ -75,6 +74,19 @@ class MapPainterTest : public QObject {
         paintMap(painter, scene);
         QVERIFY(image.save(folder + '/' + QTest::currentDataTag() +
                            (theme().isDark ? "-dark.png" : ".png")));
+    }
+
+    static QStringList listTexts(const MapScene& scene, const QSize& size) {
+        QWidget widget;
+        widget.resize(size);
+        swimscope::gui::test::TextCaptureDevice device(widget);
+        QPainter painter(&device);
+        paintMap(painter, scene);
+        QStringList texts;
+        for (const swimscope::gui::test::PaintedText& label : device.texts()) {
+            texts << label.text;
+        }
+        return texts;
     }
 
     static void checkLabels(const MapScene& scene, const QSize& size) {
@@ -102,9 +114,11 @@ private Q_SLOTS:
         const auto shorten = [](const QString& names) {
             return shortenNodeNames(names.split(' ')).join(' ');
         };
-        QCOMPARE(shorten("prod-payments-worker-1.eu.lan prod-payments-worker-12.eu.lan"),
-                 "…worker-1 …worker-12");
-        QCOMPARE(shorten("ip-10-0-1-5.ec2.internal ip-10-0-1-6.ec2.internal"),
+        QCOMPARE(
+            shorten("production-payments-worker-1.eu.lan production-payments-worker-12.eu.lan"),
+            "…worker-1 …worker-12");
+        QCOMPARE(shorten("ip-10-0-1-5.eu-central-1.compute.internal "
+                         "ip-10-0-1-6.eu-central-1.compute.internal"),
                  "ip-10-0-1-5 ip-10-0-1-6");
         for (const char* names : {"eu-web-1 eu-web-2", "server.datacenter1 server.datacenter2",
                                   "the-only-node-of-the-cluster"}) {
@@ -116,9 +130,9 @@ private Q_SLOTS:
         QTest::addColumn<int>("count");
         QTest::addColumn<QString>("variant");
         QTest::addColumn<QSize>("size");
-        for (const int count : {1, 6, 25, 200, 5000}) {
+        for (const int count : {1, 7, 30, 500, 5000}) {
             for (const char* variant : {"zones", "long", "partition", "flat", "racks"}) {
-                for (const QSize size : {QSize(340, 180), kPane, kMaximized}) {
+                for (const QSize size : {QSize(340, 180), kSmall, kPane, kMaximized}) {
                     QTest::addRow("%d-%d-%s", size.width(), count, variant)
                         << count << QString(variant) << size;
                 }
@@ -139,7 +153,7 @@ private Q_SLOTS:
         }
     }
 
-    void drawsASpreadWithoutACenter_data() {
+    void drawsASpread_data() {
         QTest::addColumn<int>("count");
         QTest::addColumn<QString>("variant");
         QTest::addColumn<QSize>("size");
@@ -153,13 +167,11 @@ private Q_SLOTS:
         }
     }
 
-    void drawsASpreadWithoutACenter() {
+    void drawsASpread() {
         QFETCH(int, count);
         QFETCH(QString, variant);
         QFETCH(QSize, size);
         MapScene scene = makeScene(count, variant, size);
-        scene.map.hasCenter = false;
-        scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.center));
         const auto name = [&scene](int node) { return scene.map.nodes[node].name.wireBytes(); };
         const auto render = [&] {
             return swimscope::gui::test::renderImage(
@@ -167,42 +179,38 @@ private Q_SLOTS:
         };
         const QImage plain = render();
         swimscope::events::MessageRecord spread{.recipients = {{name(count - 1)}}};
-        QStringList expected{"local node", "no copy seen"};
         for (int i = 1; i < count - 1; ++i) {
             spread.transmissions.push_back({std::chrono::milliseconds(40 * i), name(i / 3), name(i),
                                             /*isTcp=*/false, /*isFirstCopy=*/true});
-            expected << QString("+%1 ms").arg(40 * i);
+            using Evidence = swimscope::events::DeliveryEvidence;
+            spread.recipients.push_back(
+                {name(i), i % 3 == 0 ? Evidence::Acknowledged : Evidence::PacketSent});
         }
         scene.message = std::make_shared<const swimscope::events::MessageRecord>(spread);
         savePicture(scene, size);
         checkLabels(scene, size);
         QVERIFY(render() != plain);
-        if (scene.layout.form != Form::Ring) {
-            QVERIFY(count > 7);
-            return;
-        }
-        QVERIFY(scene.layout.center.isEmpty());
-        QWidget widget;
-        widget.resize(size);
-        swimscope::gui::test::TextCaptureDevice device(widget);
-        QPainter painter(&device);
-        paintMap(painter, scene);
-        for (const QString& text : expected) {
-            QVERIFY2(std::ranges::count(device.texts(), text,
-                                        &swimscope::gui::test::PaintedText::text) == 1,
-                     qPrintable(text));
+        QCOMPARE(listTexts(scene, size).contains("First copy"), scene.layout.form == Form::Ring);
+    }
+
+    void showsSevenWholeNamesInASmallPane() {
+        for (const char* variant : {"zones", "partition", "flat"}) {
+            for (const QSize size : {kSmall, kPane, QSize(560, 400)}) {
+                const MapScene scene = makeScene(7, variant, size);
+                const QStringList texts = listTexts(scene, size);
+                for (const MapNode& node : scene.map.nodes) {
+                    QVERIFY2(texts.contains(node.label()),
+                             variant + QByteArray::number(size.width()));
+                }
+            }
         }
     }
 
-    void fitsTheRingOfTheDemoInASmallPane() {
-        for (const char* variant : {"zones", "partition", "flat"}) {
-            for (const QSize size : {QSize(384, 285), QSize(420, 240), QSize(520, 215)}) {
-                MapScene scene = makeScene(7, variant, size);
-                scene.map.hasCenter = false;
-                QVERIFY2(
-                    layOutMap(scene.map, makeMapMetrics(size, scene.center)).form == Form::Ring,
-                    variant + QByteArray::number(size.width()));
-            }
+    void showsThirtyNames() {
+        const MapScene scene = makeScene(30, "zones", kPane);
+        const QStringList texts = listTexts(scene, kPane);
+        for (const MapNode& node : scene.map.nodes) {
+            QVERIFY2(texts.contains(node.label()), qPrintable(node.label()));
         }
     }
 
@@ -213,8 +221,7 @@ private Q_SLOTS:
         QPainter painter(&device);
         std::vector<PacketSprite> sprites;
         for (const int y : {50, 55, 150}) {
-            PacketSprite sprite({.label = QString::number(y)},
-                                {QPointF(0, y), QPointF(100, y), QPointF(200, y)},
+            PacketSprite sprite({.label = QString::number(y)}, {QPointF(0, y), QPointF(200, y)},
                                 /*progress=*/0.5);
             sprite.avoidLabels(sprites);
             sprite.paint(painter);
@@ -225,19 +232,17 @@ private Q_SLOTS:
         QCOMPARE(device.texts().back().text, "150");
     }
 
-    void showsTheLocalNameInANarrowRing() {
-        QWidget widget;
-        widget.resize(384, 285);
-        MapScene scene = makeScene(7, "zones", widget.size());
-        scene.center.name = "swimscope-vm";
-        scene.layout = layOutMap(scene.map, makeMapMetrics(widget.size(), scene.center));
-        QVERIFY(scene.layout.form == Form::Ring);
-        swimscope::gui::test::TextCaptureDevice device(widget);
-        QPainter painter(&device);
-        paintMap(painter, scene);
-        QCOMPARE(std::ranges::count(device.texts(), scene.center.name,
-                                    &swimscope::gui::test::PaintedText::text),
-                 1);
+    void placesTheObservingHostBesideTheRing() {
+        for (const QSize size : {kSmall, kPane}) {
+            MapScene scene = makeScene(7, "flat", size);
+            scene.map.localNode.reset();
+            scene.map.groups[0].nodes << 0;
+            scene.host = {"ssh bastion", "remote host"};
+            scene.layout = layOutMap(scene.map, makeMapMetrics(size, scene.host));
+            QVERIFY(scene.layout.host.value().label.right() < scene.layout.orbit.left());
+            QVERIFY(listTexts(scene, size).contains("ssh bastion"));
+            checkLabels(scene, size);
+        }
     }
 
     void usesTheMostDetailedFormThatFits() {
@@ -249,29 +254,32 @@ private Q_SLOTS:
         }
     }
 
-    void keepsTheColorsWhenAGroupAppears() {
-        MapScene scene = makeScene(7, "zones", kPane);
-        const auto before = scene.groupColors;
-        scene.map.groups.prepend({"drained", {}});
-        assignGroupColors(scene);
-        QVERIFY(!before.values().contains(scene.groupColors.take("drained")));
-        QCOMPARE(scene.groupColors, before);
-    }
-
-    void showsNoReceiptOnADeadNode() {
-        MapScene scene = makeScene(7, "zones", kPane);
-        scene.map.nodes[1].state = MemberState::Dead;
-        const auto render = [&scene] {
-            return swimscope::gui::test::renderImage(
-                kPane, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
-        };
-        const QImage plain = render();
-        const auto message = std::make_shared<swimscope::events::MessageRecord>();
-        scene.message = message;
-        message->recipients.push_back({scene.map.nodes[1].name.wireBytes()});
-        QCOMPARE(render(), plain);
-        message->recipients.push_back({scene.map.nodes[2].name.wireBytes()});
-        QVERIFY(render() != plain);
+    void showsEachReceiptTogetherWithEachState() {
+        using Evidence = swimscope::events::DeliveryEvidence;
+        const QList<std::pair<Evidence, QString>> legend{{Evidence::None, "Unknown"},
+                                                         {Evidence::SendFailed, "Failed"},
+                                                         {Evidence::PacketSent, "Sent"},
+                                                         {Evidence::Acknowledged, "Confirmed"}};
+        for (const int count : {7, 500}) {
+            MapScene scene = makeScene(count, "zones", kPane);
+            const auto message = std::make_shared<swimscope::events::MessageRecord>();
+            scene.message = message;
+            QList<QImage> seen;
+            for (const auto& [evidence, text] : legend) {
+                message->recipients = {{scene.map.nodes[1].name.wireBytes(), evidence}};
+                QVERIFY(listTexts(scene, kPane).contains(text));
+                for (const MemberState state :
+                     {MemberState::Alive, MemberState::Suspect, MemberState::Dead}) {
+                    scene.map.nodes[1].state = state;
+                    const QImage image = swimscope::gui::test::renderImage(
+                        kPane, theme().surface,
+                        [&scene](QPainter& painter) { paintMap(painter, scene); });
+                    const QImage body = image.copy(scene.layout.find(1)->body.toRect());
+                    QVERIFY(!seen.contains(body));
+                    seen << body;
+                }
+            }
+        }
     }
 
     void keepsThePlaceOfAFailedNode() {
@@ -288,7 +296,9 @@ private Q_SLOTS:
     void accountsForEveryUnhealthyNodeInASummary() {
         MapScene scene = makeScene(5000, "racks", kPane);
         addFaults(scene, kPane);
-        qsizetype shown = scene.layout.nodes.size();
+        qsizetype shown = std::ranges::count_if(
+            scene.layout.nodes,
+            [&scene](const PlacedNode& placed) { return placed.node != scene.map.localNode; });
         for (const PlacedGroup& group : scene.layout.groups) {
             shown += group.unlistedCount;
         }
@@ -304,7 +314,7 @@ private Q_SLOTS:
         view.resize(kPane);
         view.show();
         const MapScene scene = makeScene(5, "flat", kPane);
-        view.setSnapshot(scene.map, scene.center);
+        view.setSnapshot(scene.map, scene.host);
         const QSize size = view.viewport()->size();
         QImage image(size * 2, QImage::Format_RGB32);
         image.setDevicePixelRatio(2);

@@ -19,7 +19,6 @@ class NodeDelegateTest : public QObject {
 
     QImage cell(int row, int column, int width = 160) {
         NodeDelegate delegate;
-        delegate.updateCommonTags(*m_model);
         QStyleOptionViewItem option;
         option.rect = QRect(0, 0, width, kRowHeight);
         return renderImage({width, kRowHeight}, theme().surface, [&](QPainter& painter) {
@@ -94,60 +93,36 @@ private Q_SLOTS:
         QVERIFY(gray("web-1") != gray("web-2"));
     }
 
-    void paintsWholeChipsAndCountsTheRest() {
+    void highlightsOnlyTheChangedTag() {
         EventBuilder builder;
-        builder.joined("tagged", 1, "role=db dc=eu rack=r17");
+        m_model->reset({});
+        m_model->apply(builder.joined("x", 1, "role=web zone=a").take());
+        m_model->apply(builder.joined("x", 2, "role=drained zone=a").take());
+        QCOMPARE(cell(0, NodeTableModel::ColumnCount).pixelColor(150, 2), theme().warningTint);
+        QCOMPARE(cell(0, NodeTableModel::ColumnCount + 1).pixelColor(150, 2), theme().surface);
+    }
+
+    void emphasizesOnlyExceptionsToACommonValue() {
+        EventBuilder builder;
+        builder.joined("a", 1, "version=1.4.2 zone=a").joined("b", 1, "version=1.4.2 zone=a");
+        builder.joined("c", 1, "version=1.4.2 zone=b").joined("d", 1, "version=1.5.0 zone=c");
         m_model->apply(builder.take());
-        const int row = m_model->findRow("tagged");
-        QCOMPARE(m_model->record("tagged")->tags.size(), std::size_t(3));
-        const int wide = paintedPixels(row, NodeTableModel::Tags, 400);
-        const int narrow = paintedPixels(row, NodeTableModel::Tags, 100);
-        QVERIFY(narrow > 0);
-        QVERIFY(narrow < wide);
-        QVERIFY(paintedPixels(row, NodeTableModel::Tags, 40) < narrow);
-    }
-
-    void showsTheTagThatDistinguishesTheNodes() {
-        m_model->apply(EventBuilder()
-                           .joined("x", 1, "app=shop dc=eu zone=a")
-                           .joined("y", 1, "app=shop dc=eu zone=b")
-                           .take());
-        QVERIFY(cell(m_model->findRow("x"), NodeTableModel::Tags, 110) !=
-                cell(m_model->findRow("y"), NodeTableModel::Tags, 110));
-    }
-
-    void showsTheZoneInsteadOfAnId() {
-        m_model->apply(EventBuilder()
-                           .joined("x", 1, "zone=eu-west-1a id=" + std::string(32, '1'))
-                           .joined("y", 1, "zone=eu-west-1a id=" + std::string(32, '2'))
-                           .take());
-        QCOMPARE(cell(m_model->findRow("x"), NodeTableModel::Tags, 280),
-                 cell(m_model->findRow("y"), NodeTableModel::Tags, 280));
-    }
-
-    void highlightsChangedMetadata() {
-        EventBuilder builder;
-        m_model->apply(builder.joined("x", 1, "role=web").take());
-        const auto tint = [this] {
-            return cell(m_model->findRow("x"), NodeTableModel::Tags).pixelColor(150, 2);
-        };
-        QVERIFY(tint() != theme().warningTint);
-        m_model->apply(builder.joined("x", 2, "role=drained").take());
-        QCOMPARE(tint(), theme().warningTint);
+        QStringList emphasized;
+        for (int row = 0; row < m_model->rowCount(); ++row) {
+            for (int column = NodeTableModel::ColumnCount; column < m_model->columnCount();
+                 ++column) {
+                if (countPixels(cell(row, column), theme().warningTint) > 100) {
+                    emphasized << m_model->index(row, column).data().toString();
+                }
+            }
+        }
+        QCOMPARE(emphasized, QStringList{"1.5.0"});
     }
 
     void shortHistoryFillsTheSparkline() {
-        const QImage start = cell(m_model->findRow("web-1"), NodeTableModel::Rtt, 130)
+        const QImage start = cell(m_model->findRow("web-1"), NodeTableModel::RttTrend, 130)
                                  .copy(0, 0, 25, kRowHeight - 2);
         QVERIFY(countPaintedPixels(start, theme().surface) > 0);
-    }
-
-    void longTagDoesNotHideTheOtherTags() {
-        EventBuilder builder;
-        const std::string id = "id=" + std::string(100, 'f');
-        m_model->apply(builder.joined("two", 1, id + " role=db").take());
-        QVERIFY(paintedPixels(m_model->findRow("two"), NodeTableModel::Tags, 200) >
-                paintedPixels(m_model->findRow("two"), NodeTableModel::Tags, 40));
     }
 };
 

@@ -5,6 +5,7 @@
 #include "gui/pages/nodes/round_trip_section.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/images.h"
 #include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/summary_builder.h"
 #include "tests/gui/support/test_program.h"
@@ -65,6 +66,22 @@ private Q_SLOTS:
         QCOMPARE(nodes.index(nodes.findRow("n1"), NodeTableModel::Rtt).data(), "61.5 ms");
         QVERIFY2(numbers->text().contains("peak 61.5 ms"), qPrintable(numbers->text()));
         QVERIFY(chart->valueAxis().to >= 61.5);
+    }
+
+    void drawsNoLineAcrossAPauseOfThePings() {
+        const auto countLinePixelsInMiddle = [](std::initializer_list<int> seconds) {
+            NodeRecord record = makeNodeRecord();
+            for (const int second : seconds) {
+                record.rtt.push_back({unixTime(second * 1s), 1ms + second * 10us});
+            }
+            RoundTripSection section;
+            section.resize(300, 200);
+            section.showNode(record, std::nullopt, unixTime(300s));
+            const QImage image = grabImage(*section.findChild<TimeSeriesChart*>());
+            return countPixels(image.copy(120, 0, 80, image.height()), theme().series1);
+        };
+        QVERIFY(countLinePixelsInMiddle({0, 60, 120, 180, 240, 300}) > 0);
+        QCOMPARE(countLinePixelsInMiddle({0, 5, 10, 290, 295, 300}), 0);
     }
 
     void reportsUnansweredPingsInsteadOfEmptyStatistics() {

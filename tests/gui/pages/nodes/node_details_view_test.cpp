@@ -2,8 +2,6 @@
 
 #include <QLabel>
 #include <QListView>
-#include <QScrollArea>
-#include <QScrollBar>
 #include <QSignalSpy>
 
 #include "gui/models/nodes/node_table_model.h"
@@ -12,6 +10,7 @@
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/gui/support/truncated_text.h"
 
 using namespace swimscope::gui;
 using namespace swimscope::gui::test;
@@ -43,29 +42,28 @@ private Q_SLOTS:
         applyEvents(m_builder.started("us").joined("us").joined("web-1", 4, "hello"));
     }
 
-    void showsHintWithoutNode() {
-        QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
-        m_view->setNode("web-1");
-        QVERIFY(m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
-        m_view->setNode("nobody");
-        QVERIFY(!m_view->findChild<QLabel*>("nodeDetailsEmpty")->isHidden());
+    void wrapsLongNamesAndValuesAtTheMinimumWidth() {
+        const std::string name(80, 'W');
+        applyEvents(m_builder.joined(name, 1, std::string(40, 'k') + "=" + std::string(64, 'f')));
+        m_view->resize(InspectorView::kMinWidth, 900);
+        m_view->setNode(NodeName(name));
+        QTRY_COMPARE(findTruncatedText(*m_view, Tooltips::NotAllowed).join('\n'), QString());
+        QCOMPARE(m_view->width(), InspectorView::kMinWidth);
     }
 
-    void scrollsOnlyWithANode() {
-        m_view->resize(332, 250);
-        const QScrollBar* bar =
-            m_view->findChild<QScrollArea*>("nodeDetailsScroll")->verticalScrollBar();
-        m_view->setNode("web-1");
-        QTRY_VERIFY(bar->isVisible());
-        m_view->setNode(std::nullopt);
-        QTRY_VERIFY(!bar->isVisible());
+    void showsThePreviousValueOfAChangedTag() {
+        m_view->setNode("web-2");
+        applyEvents(m_builder.joined("web-2", 1, "version=1.4.2"));
+        applyEvents(m_builder.updated("web-2", "version=1.5.0"));
+        QCOMPARE(text("metaGrid0"), "1.5.0");
+        QCOMPARE(text("metaGrid1"), "was 1.4.2");
     }
 
     void showsNoBannerForHealthyNode() {
         m_view->setNode("web-1");
         QCOMPARE(text("nodeName"), QStringLiteral("web-1"));
-        QVERIFY(text("nodeSummary").contains("incarnation 4"));
-        QVERIFY(text("nodeSummary").contains("10.0.0.1:7946"));
+        QCOMPARE(text("nodeIncarnation"), "4");
+        QVERIFY(text("nodeAddress").contains("10.0.0.1:7946"));
         QCOMPARE(bannerText(), QString());
         QCOMPARE(text("metaValue"), QStringLiteral("hello"));
     }
@@ -77,7 +75,7 @@ private Q_SLOTS:
         QVERIFY2(bannerText().contains("Suspect for 2.0 s"), qPrintable(bannerText()));
         QVERIFY2(bannerText().contains("dead in at most 3.0 s"), qPrintable(bannerText()));
         QVERIFY(bannerText().contains("db-7"));
-        QCOMPARE(text("suspectedByValue"), QStringLiteral("Suspected by db-7 (via gossip)"));
+        QCOMPARE(text("suspectedByValue"), QStringLiteral("db-7"));
         QVERIFY(text("historyNumbers").contains("1"));
     }
 
@@ -85,7 +83,7 @@ private Q_SLOTS:
         m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
         m_view->setNode("am-1");
-        QVERIFY(m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
+        QVERIFY(m_view->findChild<QLabel*>("undecodedValue")->isHidden());
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
@@ -94,7 +92,7 @@ private Q_SLOTS:
         applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
         m_view->setNode("am-1");
         QCOMPARE(text("undecodedValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
-        QVERIFY(!m_view->findChild<QLabel*>("undecodedTitle")->isHidden());
+        QVERIFY(!m_view->findChild<QLabel*>("undecodedValue")->isHidden());
     }
 
     void showsAckPayload() {
@@ -110,7 +108,7 @@ private Q_SLOTS:
         m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("loki-1").add("loki-1")}));
         m_view->setNode("loki-1");
-        QVERIFY(text("metaTitle").contains("0 B"));
+        QCOMPARE(text("metaValue"), "none");
         namespace diagnosis = swimscope::diagnosis;
         auto status = std::make_shared<diagnosis::ClusterStatus>(*m_builder.lastStatus);
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
@@ -120,9 +118,9 @@ private Q_SLOTS:
         status->members.edit(0) = {status->members[0].identity(), member};
         applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
         m_view->setNode("loki-1");
-        QVERIFY2(text("metaValue").contains("collectors/ring <b>ACTIVE</b>"),
-                 qPrintable(text("metaValue")));
-        QVERIFY(!text("metaTitle").contains("0 B"));
+        QCOMPARE(text("metaGrid0Name"), "collectors/ring");
+        QCOMPARE(text("metaGrid0"), "ACTIVE");
+        QCOMPARE(text("metaTitle"), "Tags");
     }
 
     void listsReportedStatesAndOpensCell() {
@@ -137,7 +135,6 @@ private Q_SLOTS:
         auto* list = m_view->findChild<QListView*>("reportedByList");
         QCOMPARE(list->model()->rowCount(), 3);
         QCOMPARE(list->model()->index(0, 0).data().toString(), QStringLiteral("c"));
-        QVERIFY(text("suspectedByValue").contains("Suspected by c (from its member list)"));
         // The round-trip section is hidden because nothing was measured.
         QVERIFY(m_view->findChild<QWidget*>("rttSection")->isHidden());
         QSignalSpy requested(m_view.get(), &NodeDetailsView::memberViewRequested);
@@ -152,7 +149,7 @@ private Q_SLOTS:
         m_model->reset({});
         m_view->setNode("x");
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("a").add("x"),
-                                             MemberViewBuilder("b").add("b")}));
+                                             MemberViewBuilder("b").add("b").add("x")}));
         QVERIFY2(text("nodeSummary").contains("of 2 nodes agree"), qPrintable(text("nodeSummary")));
         m_builder.after(60000);
         applyEvents(addPollRound(
@@ -220,10 +217,6 @@ private Q_SLOTS:
         applyEvents(m_builder.suspected("web-1", "<img src=x>"));
         m_view->setNode("web-1");
         QVERIFY2(!bannerText().contains("<img"), qPrintable(bannerText()));
-        applyEvents(m_builder.joined("<img src=y>"));
-        m_view->setNode("<img src=y>");
-        const QString tip = m_view->findChild<QLabel*>("nodeName")->toolTip();
-        QVERIFY2(!tip.isEmpty() && !tip.contains("<img"), qPrintable(tip));
     }
 
     void showsRoundTrips() {

@@ -9,10 +9,10 @@
 
 #include "engine/app_protocols/tags.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
-#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope;
@@ -45,6 +45,32 @@ class NodeTableViewTest : public QObject {
         m_view->showColumnMenu(QPoint(10, 10));
         QVERIFY(opened);
     }
+    void triggerColumnAction(const QString& text) {
+        withColumnMenu([&](QMenu& menu) { findAction(menu, text)->trigger(); });
+    }
+    QString titles() const {
+        QCoreApplication::processEvents();
+        QStringList shown;
+        for (int position = 0; position < m_model->columnCount(); ++position) {
+            const int column = m_view->horizontalHeader()->logicalIndex(position);
+            if (!m_view->isColumnHidden(column)) {
+                shown << m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
+            }
+        }
+        return shown.join(' ');
+    }
+    /// Starts a new session with four services.
+    EventBuilder showServices() {
+        m_model->reset({});
+        EventBuilder builder;
+        for (int i = 1; i <= 4; ++i) {
+            const QString meta = R"({"app":"shop","http":%1,"zone":"eu-central-%2"})";
+            builder.joined("payment-service-0" + std::to_string(i), 1,
+                           meta.arg(1002 - i).arg(i % 2).toStdString());
+        }
+        applyEvents(builder);
+        return builder;
+    }
 
 private Q_SLOTS:
     void init() {
@@ -56,20 +82,6 @@ private Q_SLOTS:
         applyEvents(builder.joined("a").joined("b").joined("c"));
         m_view->resize(900, 300);
         m_view->show();
-    }
-
-    void showsTagKeysBesideANodeWithManyTags() {
-        EventBuilder builder;
-        applyEvents(builder.joined("d", 1, "{\"role\":\"drained\",\"rev\":1}")
-                        .joined("e", 1,
-                                "datacenter=northamerica environment=production "
-                                "application=storefront team=payments"));
-        QTRY_VERIFY(!m_view->horizontalHeader()->stretchLastSection());
-        QString shown;
-        for (const PaintedText& line : paintedTexts(*m_view->viewport())) {
-            shown += line.text;
-        }
-        QVERIFY2(shown.remove(' ').contains("rev1roledrained"), qPrintable(shown));
     }
 
     void shortensTagsBeforeNamesAndBeforeScrolling() {
@@ -92,58 +104,120 @@ private Q_SLOTS:
         QTRY_VERIFY(m_view->horizontalScrollBar()->maximum() > 0);
     }
 
-    void dropsOptionalColumnsOnlyWhileNarrow() {
-        m_view->resize(380, 300);
-        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
-        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Tags));
-        m_view->setColumnStates(m_view->columnStates());
-        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
-        withColumnMenu([](QMenu& menu) { menu.actions().at(NodeTableModel::Loss)->trigger(); });
-        QCoreApplication::processEvents();
-        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Loss));
-        m_view->resize(900, 300);
-        QTRY_VERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
+    void ordersMetadataColumnsOnce() {
+        m_view->resize(1200, 300);
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend");
+        EventBuilder builder = showServices();
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend zone app http");
+        applyEvents(builder.updated("payment-service-01", "app=cart az=1"));
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend zone app http az");
+        m_model->clearNodes();
+        applyEvents(EventBuilder().joined("a", 1, "app=shop zone=a"));
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend zone app");
     }
 
-    void keepsTheAddressWhenANodeBecomesSuspect() {
-        EventBuilder builder;
-        applyEvents(builder.joined("d", 1, std::string(40, 'x')));
+    void dropsMetadataButNeverTheAddress() {
+        showServices();
         m_view->resize(380, 300);
-        QTRY_VERIFY(m_view->isColumnHidden(NodeTableModel::Address));
-        for (int width = 380; width < 900 && m_view->isColumnHidden(NodeTableModel::Address);
-             ++width) {
-            m_view->resize(width, 300);
-            QCoreApplication::processEvents();
+        QTRY_COMPARE(titles(), "State Name Address RTT");
+        triggerColumnAction("http");
+        QTRY_COMPARE(titles(), "State Name Address RTT http");
+        m_view->resize(1200, 300);
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend zone app http");
+    }
+
+    void dropsAConstantColumnBeforeOneThatHasChanged() {
+        m_model->reset({});
+        EventBuilder builder;
+        const std::string app = "app=" + std::string(27, 'w');
+        for (const char* name : {"a", "b", "c", "d"}) {
+            builder.joined(name, 1, app + " version=1.4.2");
         }
-        const int stateWidth = m_view->columnWidth(NodeTableModel::StateColumn);
-        applyEvents(builder.suspected("d", "a", 5000));
-        QTRY_VERIFY(m_view->columnWidth(NodeTableModel::StateColumn) > stateWidth);
-        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
-        QTRY_COMPARE(m_view->horizontalScrollBar()->maximum(), 0);
+        applyEvents(builder);
+        applyEvents(builder.updated("c", app + " version=1.5.0"));
+        m_view->resize(1200, 300);
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend app version");
+        m_view->resize(520, 300);
+        QTRY_VERIFY(!titles().contains("app"));
+        QVERIFY(titles().contains("version"));
+    }
+
+    void restoresChoicesInTheNextSession() {
+        m_view->resize(1200, 300);
+        showServices();
+        const int http = m_model->columnCount() - 1;
+        QTRY_VERIFY(titles().endsWith("http"));
+        triggerColumnAction("app");
+        m_view->horizontalHeader()->moveSection(http, 2);
+        m_view->sortByColumn(http, Qt::AscendingOrder);
+        const QVariantMap states = m_view->columnStates();
+        init();
+        m_view->resize(1200, 300);
+        m_view->setColumnStates(states);
+        for (int session = 0; session < 2; ++session) {
+            showServices();
+            QTRY_COMPARE(titles(), "State Name http Address RTT Trend zone");
+            QCOMPARE(rows(*m_model, {http}), QStringList({"998", "999", "1000", "1001"}));
+        }
+        triggerColumnAction("Reset columns");
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend zone app http");
+    }
+
+    void showsOnlyColumnsThatTheSourceCanFill() {
+        applyEvents(EventBuilder().joined("a", 1, consulTags()));
+        QTRY_COMPARE(titles(), "State Name Address RTT Trend Type Build DC");
+        m_model->reset({.hasMeasurements = false});
+        applyEvents(EventBuilder().joined("a", 1, "\x01\x02"));
+        QTRY_COMPARE(titles(), "State Name Address Metadata");
+        withColumnMenu(
+            [](QMenu& menu) { QVERIFY(!findAction(menu, "RTT") && !findAction(menu, "Build")); });
+    }
+
+    void movesNodesThatDiedLongAgoBelowTheLiving() {
+        EventBuilder builder;
+        applyEvents(builder.joined("a").joined("b").joined("c").died("b"));
+        m_model->tick(builder.now());
+        QCOMPARE(m_model->findRow("b"), 0);
+        m_model->tick(builder.after(6 * 60'000).now());
+        QCOMPARE(m_model->findRow("b"), 2);
+        applyEvents(builder.died("c"));
+        QCOMPARE(rows(*m_model, {NodeTableModel::Name}), QStringList({"c", "a", "b"}));
+    }
+
+    void tabKeySelectsNothing() {
+        QSignalSpy selected(m_view.get(), &NodeTableView::nodeSelected);
+        QFocusEvent focus(QEvent::FocusIn, Qt::TabFocusReason);
+        QApplication::sendEvent(m_view.get(), &focus);
+        QVERIFY(selected.isEmpty() && !m_view->selectedNode());
+        QTest::keyClick(m_view.get(), Qt::Key_Down);
+        QCOMPARE(selected.size(), 1);
+        QCOMPARE(m_view->selectedNode(), NodeName("a"));
+        m_view->selectNode(std::nullopt);
+        QVERIFY(!m_view->selectedNode() && !m_view->selectionModel()->hasSelection());
     }
 
     void keepsUserColumnWidth() {
-        constexpr int kSuspectedBy = NodeTableModel::SuspectedBy;
+        constexpr int kAddress = NodeTableModel::Address;
         const QHeaderView& header = *m_view->horizontalHeader();
         QTRY_VERIFY(!header.stretchLastSection());
         const auto edge = [&] {
             const int right =
-                header.sectionViewportPosition(kSuspectedBy) + header.sectionSize(kSuspectedBy);
+                header.sectionViewportPosition(kAddress) + header.sectionSize(kAddress);
             return header.viewport()->mapTo(m_view.get(), QPoint(right - 1, header.height() / 2));
         };
         // Send the events through the window, like real mouse input.
         QWindow* window = m_view->windowHandle();
         const QPoint from = edge();
-        const int given = m_view->columnWidth(kSuspectedBy);
+        const int given = m_view->columnWidth(kAddress);
         QTest::mousePress(window, Qt::LeftButton, {}, from);
         QTest::mouseMove(window, from + QPoint(30, 0));
         QTest::mouseMove(window, from + QPoint(60, 0));
         QTest::mouseRelease(window, Qt::LeftButton, {}, from + QPoint(60, 0));
-        const int resized = m_view->columnWidth(kSuspectedBy);
+        const int resized = m_view->columnWidth(kAddress);
         QCOMPARE(resized, given + 60);
         m_view->resize(1400, 300);
         QTRY_COMPARE(header.length(), m_view->viewport()->width());
-        QCOMPARE(m_view->columnWidth(kSuspectedBy), resized);
+        QCOMPARE(m_view->columnWidth(kAddress), resized);
 
         NodeTableView next;
         next.setNodeModel(m_model.get());
@@ -151,42 +225,12 @@ private Q_SLOTS:
         next.resize(1400, 300);
         next.show();
         QTRY_COMPARE(next.horizontalHeader()->length(), next.viewport()->width());
-        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
-        next.setColumnHidden(kSuspectedBy, true);
+        QCOMPARE(next.columnWidth(kAddress), resized);
+        next.setColumnHidden(kAddress, true);
         next.resize(1300, 300);
-        next.setColumnHidden(kSuspectedBy, false);
+        next.setColumnHidden(kAddress, false);
         next.resize(1400, 300);
-        QCOMPARE(next.columnWidth(kSuspectedBy), resized);
-    }
-
-    void savesAndRestoresColumns() {
-        m_view->setColumnHidden(NodeTableModel::Tags, true);
-        const QVariantMap states = m_view->columnStates();
-        NodeTableView other;
-        other.setNodeModel(m_model.get());
-        other.setColumnStates(states);
-        QVERIFY(other.isColumnHidden(NodeTableModel::Tags));
-    }
-
-    void showsConsulColumnsUnlessHidden() {
-        using Model = NodeTableModel;
-        const auto show = [&](const std::string& meta) {
-            EventBuilder builder;
-            m_model->reset({});
-            applyEvents(addPollRound(
-                builder,
-                {MemberViewBuilder("a").add("a", swimscope::wire::NodeState::Alive, 1, meta)}));
-        };
-        show({});
-        QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));
-        show(consulTags());
-        QVERIFY(!m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Build));
-        QVERIFY(m_view->isColumnHidden(Model::Segment) && m_view->isColumnHidden(Model::Tags));
-        m_view->setColumnHidden(Model::Build, true);
-        show({});
-        QVERIFY(m_view->isColumnHidden(Model::Type) && !m_view->isColumnHidden(Model::Tags));
-        show(consulTags());
-        QVERIFY(!m_view->isColumnHidden(Model::Type) && m_view->isColumnHidden(Model::Build));
+        QCOMPARE(next.columnWidth(kAddress), resized);
     }
 
     void clearsSelectionWhenRowIsRemoved() {
@@ -196,73 +240,6 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 2);
         QVERIFY(m_view->selectionModel()->selectedRows().isEmpty());
         QCOMPARE(selected.size(), 0);
-    }
-
-    void togglesColumnsAndKeepsOne() {
-        withColumnMenu([](QMenu& menu) {
-            QCOMPARE(menu.actions().size(), qsizetype(NodeTableModel::ColumnCount));
-            menu.actions().at(NodeTableModel::Address)->trigger();
-        });
-        QVERIFY(m_view->isColumnHidden(NodeTableModel::Address));
-        withColumnMenu([](QMenu& menu) { menu.actions().at(NodeTableModel::Address)->trigger(); });
-        QVERIFY(!m_view->isColumnHidden(NodeTableModel::Address));
-        for (int column = 1; column < NodeTableModel::ColumnCount; ++column) {
-            m_view->setColumnHidden(column, true);
-        }
-        withColumnMenu([](QMenu& menu) {
-            QVERIFY(!menu.actions().at(0)->isEnabled());
-            QVERIFY(menu.actions().at(1)->isEnabled());
-        });
-    }
-
-    void addsSortsAndRestoresColumnOfMetadataField() {
-        const int kPort = NodeTableModel::ColumnCount;
-        EventBuilder builder;
-        applyEvents(builder.joined("a", 1, "{\"http\":{\"port\":443}}")
-                        .joined("b", 1, "{\"http\":{\"port\":80}}"));
-        const auto togglePort = [](QMenu& menu) {
-            QAction* action = menu.findChild<QMenu*>("tagColumnMenu")->actions().at(0);
-            QCOMPARE(action->text(), "http.port");
-            action->trigger();
-        };
-        withColumnMenu(togglePort);
-        QCOMPARE(m_model->headerData(kPort, Qt::Horizontal, Qt::DisplayRole), "http.port");
-        m_model->setFilter("tag.http.port:80 | tag.http.port:443");
-        m_view->sortByColumn(kPort, Qt::AscendingOrder);
-        QCOMPARE(rows(*m_model, {NodeTableModel::Name, kPort}), QStringList({"b 80", "a 443"}));
-
-        const QVariantMap states = m_view->columnStates();
-        withColumnMenu(togglePort);
-        QCOMPARE(m_model->columnCount(), kPort);
-        QCOMPARE(m_view->horizontalHeader()->sortIndicatorSection(), NodeTableModel::StateColumn);
-        m_view->setColumnStates(states);
-        QCOMPARE(rows(*m_model, {NodeTableModel::Name, kPort}), QStringList({"b 80", "a 443"}));
-    }
-
-    void sharesTagColumnsBetweenLayouts() {
-        const auto show = [this](const std::string& meta) {
-            m_model->reset({});
-            EventBuilder builder;
-            applyEvents(addPollRound(
-                builder,
-                {MemberViewBuilder("a").add("a", swimscope::wire::NodeState::Alive, 1, meta)}));
-        };
-        const int kFixed = NodeTableModel::ColumnCount;
-        const QHeaderView& header = *m_view->horizontalHeader();
-        m_view->setColumnStates({{"tags", QStringList{"zone", "team"}}});
-        m_view->sortByColumn(kFixed + 1, Qt::AscendingOrder);
-        show(consulTags());
-        QCOMPARE(header.count(), kFixed + 2);
-        m_model->setTagColumnShown("zone", false);
-        show({});
-        QCOMPARE(header.count(), kFixed + 1);
-        m_model->setTagColumnShown("rack", true);
-        show(consulTags());
-        QCOMPARE(header.count(), kFixed + 2);
-        for (const int column : {kFixed, kFixed + 1}) {
-            QCOMPARE(header.logicalIndex(header.visualIndex(column)), column);
-            QVERIFY(!header.isSectionHidden(column));
-        }
     }
 
     void selectionFollowsNode() {

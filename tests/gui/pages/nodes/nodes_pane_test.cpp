@@ -50,7 +50,7 @@ private Q_SLOTS:
 
     void countsVisibleRows() {
         fill();
-        QVERIFY(count().startsWith("2 "));
+        QVERIFY(count().isEmpty());
         m_view->setFilter("state:suspect");
         QCOMPARE(m_model->rowCount(), 1);
         QVERIFY2(count().startsWith("1 of 2"), qPrintable(count()));
@@ -62,7 +62,7 @@ private Q_SLOTS:
         field().setText("color:red");
         QCOMPARE(field().property("validity").toString(), QStringLiteral("wrong"));
         QCOMPARE(m_model->rowCount(), 2);
-        QVERIFY2(count().startsWith("2 "), qPrintable(count()));
+        QVERIFY2(count().isEmpty(), qPrintable(count()));
     }
 
     void showsHintForIncompleteFilter() {
@@ -82,17 +82,6 @@ private Q_SLOTS:
         QCOMPARE(m_model->rowCount(), 2);
         field().setText("xyz");
         QCOMPARE(m_model->rowCount(), 0);
-    }
-
-    void filtersByAChip() {
-        fill();
-        auto* chip = m_view->findChild<QToolButton*>("chipSuspect");
-        QVERIFY(chip->text().contains("1"));
-        chip->click();
-        QCOMPARE(m_model->rowCount(), 1);
-        QVERIFY(chip->isChecked());
-        chip->click();
-        QCOMPARE(m_model->rowCount(), 2);
     }
 
     void hasAccessibleNames() { QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString()); }

@@ -1,13 +1,12 @@
 #include "gui/pages/timeline/timeline_page.h"
 
-#include <QComboBox>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QToolButton>
-#include <QTreeWidget>
 
-#include "gui/models/common/engine_text.h"
-#include "gui/models/timeline/timeline_text.h"
+#include "gui/models/status/findings_model.h"
+#include "gui/pages/findings/finding_card.h"
 #include "gui/pages/timeline/timeline_view.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/images.h"
@@ -27,6 +26,7 @@ class TimelinePageTest : public QObject {
     static constexpr auto at = SummaryBuilder::at;
 
     std::unique_ptr<HistoryModel> m_history;
+    std::unique_ptr<FindingsModel> m_findings;
     std::unique_ptr<TimelinePage> m_page;
 
     TimelineView* timeline() { return &m_page->timeline(); }
@@ -38,6 +38,11 @@ class TimelinePageTest : public QObject {
     QPoint lanePosition(const QString& node, int second) {
         return position(scene().findItem("node " + node), second);
     }
+    qsizetype countPainted(const QString& text) {
+        return std::ranges::count(
+            paintedTexts(*timeline()) + paintedTexts(*m_page->list().viewport()), text,
+            &PaintedText::text);
+    }
     template <typename Widget>
     Widget* find(const char* name) {
         return m_page->findChild<Widget*>(name);
@@ -47,9 +52,12 @@ private Q_SLOTS:
     void init() {
         m_page.reset();
         m_history = std::make_unique<HistoryModel>();
-        m_page = std::make_unique<TimelinePage>(*m_history);
-        // The size of the page in a window of 1024x600.
-        m_page->resize(976, 396);
+        m_findings = std::make_unique<FindingsModel>();
+        connect(m_history.get(), &HistoryModel::summaryChanged, this,
+                [this] { m_findings->setHistory(*m_history); });
+        m_page = std::make_unique<TimelinePage>(*m_history, *m_findings);
+        // The size of the page in a window of 1280x720.
+        m_page->resize(939, 592);
         m_page->show();
         SummaryBuilder builder;
         builder.nodes("a", 4, {{"zone", "a"}}).nodes("b", 3, {{"zone", "b"}});
@@ -62,17 +70,22 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
     }
 
-    void showsAllIncidentsInASmallWindow() {
-        QVERIFY(find<QWidget>("timelineSortBy")->isVisible());
-        const auto* list = find<QTreeWidget>("timelineFindings");
-        QCOMPARE(list->topLevelItemCount(), 3);
-        QVERIFY(list->isVisible() && list->topLevelItem(0)->text(0).startsWith("[2] "));
-        QVERIFY(list->topLevelItem(0)->text(1).startsWith("active, began at "));
+    void leavesRoomForLanesAndIncidents() {
+        QVERIFY(!scene().rttArea.isEmpty() && scene().rttArea.height() < m_page->height() / 8.0);
         QCOMPARE(scene().maxScroll(), 0);
-        QVERIFY(scene().axisArea.bottom() <= timeline()->height());
+        QVERIFY(scene().legendArea.bottom() <= timeline()->height());
         const QImage image = grabImage(*timeline());
         QVERIFY(countPixels(image, theme().deadFill) > 500);
         QVERIFY(countPixels(image, theme().disputedFill) > 100);
+
+        SummaryBuilder busy;
+        busy.nodes("payment-service-", 30);
+        for (int i = 1; i <= 12; ++i) {
+            busy.finding(Cause::Dead, "payment-service-" + std::to_string(i), Level::Warning,
+                         40 * i, 40 * i + 20);
+        }
+        busy.load(*m_history);
+        QVERIFY(m_page->list().viewport()->height() >= 8 * m_page->list().rowHeight(0));
     }
 
     void problemLanesDisplaceTheRttChart() {
@@ -84,7 +97,7 @@ private Q_SLOTS:
         }
         builder.rtt(0, 400, 900, 3400).load(*m_history);
         const swimscope::recording::LaneOptions options{.range = {}, .groupTag = "zone"};
-        const auto small = TimelineScene::create(*m_history, options, {976, 220});
+        const auto small = TimelineScene::create(*m_history, options, {976, 190});
         for (const QString& node : problems) {
             QVERIFY(small.findItem("node " + node) >= 0);
         }
@@ -93,39 +106,32 @@ private Q_SLOTS:
         QVERIFY(!TimelineScene::create(*m_history, options, {976, 320}).rttArea.isEmpty());
     }
 
-    void hidesMinorControlsInANarrowWindow() {
-        // As a window, the page would take its minimum width from its layout.
-        m_page->setMinimumWidth(1);
-        m_page->resize(560, 396);
-        QTRY_VERIFY(find<QWidget>("timelineSortBy")->isHidden());
-        QVERIFY(find<QWidget>("timelineExport")->isVisible());
+    void sortsResolvedCriticalIncidentsToTheTop() {
+        m_page->list().selectRow(0);
+        QCOMPARE(m_page->rowContext().members, NodeNames{"a3"});
+        m_page->list().sortByColumn(FindingsModel::Severity, Qt::AscendingOrder);
+        QCOMPARE(m_page->rowContext().members, NodeNames{"a3"});
+        m_page->list().selectRow(0);
+        QVERIFY(m_page->selectedText().startsWith("[critical] node b1"));
+    }
+
+    void labelsGeneratedNamesWithTheAddress() {
+        auto summary = std::make_shared<swimscope::recording::Summary>(
+            SummaryBuilder().node("01MBBVZZTW7X4C69SKC8NVVKZX").build());
+        summary->nodes[0].address = "10.12.200.31:9094";
+        m_history->setSummary(summary, {});
+        QCOMPARE(countPainted("10.12.200.31:9094"), 1);
     }
 
     void explainsWhatIsUnderThePointer() {
         m_page->resize(976, 560);
         QTRY_VERIFY(!scene().rttArea.isEmpty());
         QVERIFY(scene().describePosition(lanePosition("b1", 250)).contains("restarted"));
-        QVERIFY(scene().describePosition(position(0, 90)).startsWith("[1] Node b1 is down"));
+        QVERIFY(scene().describePosition(position(0, 90)).startsWith("Node b1 is down"));
         QVERIFY(scene().describePosition(lanePosition("a2", 300)).contains("dead: "));
         QVERIFY(scene().describePosition(lanePosition("a2", 190)).contains("a2 suspected by a1"));
         QVERIFY(scene().describePosition(lanePosition("a2", 450)).startsWith("Not observed"));
         QVERIFY(scene().describePosition(scene().rttArea.center()).contains("Slowest node: n1"));
-    }
-
-    void showsATimeOnlyWithTheTitleOfItsFinding() {
-        SummaryBuilder builder;
-        builder.nodes("a", 3);
-        for (const int start : {100, 140, 180}) {
-            builder.finding(Cause::Dead, "a2", Level::Warning, start, start + 15);
-        }
-        builder.load(*m_history);
-        QCOMPARE(scene().incidents.bands.size(), 1u);
-        const auto* list = find<QTreeWidget>("timelineFindings");
-        QCOMPARE(list->topLevelItemCount(), 2);
-        QCOMPARE(list->topLevelItem(0)->text(0), "[1] a2 down 3 times, about 15 s each");
-        QCOMPARE(list->topLevelItem(0)->text(1), "");
-        QCOMPARE(list->topLevelItem(1)->text(0), "Node a2 is down");
-        QVERIFY(list->topLevelItem(1)->text(1).contains("lasted 15"));
     }
 
     void callsDeadConsulNodesDead() {
@@ -136,22 +142,43 @@ private Q_SLOTS:
         QVERIFY(consul.describeItem(consul.findItem("node a2")).contains("dead: "));
     }
 
-    void clickingABandOpensTheFinding() {
-        QSignalSpy activated(timeline(), &TimelineView::findingActivated);
+    void clickingABandSelectsItsIncident() {
+        QSignalSpy selected(&m_page->details(), &InspectorView::itemSelected);
+        QFocusEvent focus(QEvent::FocusIn, Qt::TabFocusReason);
+        QCoreApplication::sendEvent(timeline(), &focus);
+        QCoreApplication::sendEvent(&m_page->list(), &focus);
+        QCOMPARE(selected.count(), 0);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, position(0, 90));
-        QCOMPARE(activated.at(0).at(0).toString(), "id-b1");
+        QCOMPARE(selected.count(), 1);
+        QCOMPARE(m_page->rowContext().members, NodeNames{"b1"});
         QVERIFY(!m_history->cursor());
+        Q_EMIT m_page->details().dismissed();
+        QVERIFY(m_page->selectedText().isEmpty());
     }
 
-    void clickingALaneSelectsTheNodeAndSeeks() {
+    void clickingALaneSelectsAndDoubleClickingSeeks() {
         QSignalSpy selected(timeline(), &TimelineView::nodeSelected);
         QSignalSpy activated(timeline(), &TimelineView::nodeActivated);
         QTest::mouseClick(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
         QCOMPARE(selected.at(0).at(0).value<NodeName>(), "a2");
+        QVERIFY(!m_history->cursor());
+        QTest::mouseDClick(timeline(), Qt::LeftButton, {}, lanePosition("a2", 300));
         QVERIFY(at(299) < m_history->cursor() && m_history->cursor() < at(301));
         QCOMPARE(activated.count(), 0);
-        QTest::mouseClick(timeline(), Qt::LeftButton, {}, {40, lanePosition("a2", 0).y()});
+        QTest::mouseDClick(timeline(), Qt::LeftButton, {}, {40, lanePosition("a2", 0).y()});
         QCOMPARE(activated.at(0).at(0).value<NodeName>(), "a2");
+    }
+
+    void keepsSeekingWhenTheAxisMovesDuringADrag() {
+        const int y = qRound(scene().axisArea.center().y());
+        const QPoint target(position(0, 300).x(), y);
+        QTest::mousePress(timeline(), Qt::LeftButton, {}, {position(0, 100).x(), y});
+        m_page->resize(939, 400);
+        QTRY_VERIFY(scene().axisArea.bottom() < y);
+        QTest::mouseMove(timeline(), target);
+        QTest::mouseRelease(timeline(), Qt::LeftButton, {}, target);
+        QVERIFY(at(299) < m_history->cursor() && m_history->cursor() < at(301));
+        QCOMPARE(m_history->range().from, at(0));
     }
 
     void worksByKeyboard() {
@@ -200,10 +227,11 @@ private Q_SLOTS:
     }
 
     void groupsByTheSelectedTag() {
-        auto* groupBy = find<QComboBox>("timelineGroupBy");
-        QCOMPARE(groupBy->currentText(), "Group by: zone");
+        auto* groupBy = find<QPushButton>("timelineGroupBy");
+        QCOMPARE(groupBy->text(), "Group by: zone");
         QVERIFY(scene().findItem("group zone=a") >= 0);
-        QTest::keyClick(groupBy, Qt::Key_Up);
+        Q_EMIT groupBy->menu()->aboutToShow();
+        groupBy->menu()->actions().first()->trigger();
         QCOMPARE(scene().rows.size(), 7U);
     }
 
@@ -240,18 +268,10 @@ private Q_SLOTS:
         }
     }
 
-    void titlesEachBandAndFillsOnlyActiveOnes() {
-        const QImage image = grabImage(*timeline());
-        const QList<PaintedText> texts = paintedTexts(*timeline());
-        // The third band is too short for its title.
-        for (const int item : {1, 2}) {
-            const auto& span = *scene().band(item)->incident.lead;
-            const QRect box = scene().itemRect(item).toRect();
-            QCOMPARE(countPixels(image.copy(box), theme().leftTint) > 0, span.isResolved);
-            QVERIFY(std::ranges::any_of(texts, [&](const PaintedText& painted) {
-                return painted.text.contains(translateCapitalized(span.finding.text));
-            }));
-        }
+    void showsATitleOnceAndKeepsTheSeverityOfAResolvedBand() {
+        QCOMPARE(countPainted("Node b1 is down"), 1);
+        const QImage band = grabImage(*timeline()).copy(scene().itemRect(0).toRect());
+        QVERIFY(countPixels(band, theme().deadTint) > 100);
     }
 };
 

@@ -65,39 +65,30 @@ private Q_SLOTS:
         }
     }
 
-    void elidesNamesBeforeEndOfSentence() {
+    void elidesSentencesAtTheEnd() {
         const QFont font = fontForRole(FontRole::Body);
-        const QFontMetrics metrics(font);
-        const auto cut = [&](const QString& text, double share) {
-            const int available = static_cast<int>(metrics.horizontalAdvance(text) * share);
-            const QString elided = elideText(text, font, available);
-            return metrics.horizontalAdvance(elided) <= available ? elided : QString();
-        };
-        const QString name = "01MAMXSVCDQ8Y2TK5W7ZQGN6";
-        for (const QString& text : {"gossip from " + name, "由 " + name, "来自" + name}) {
-            const QString elided = cut(text, 0.7);
-            QVERIFY2(elided.endsWith("GN6") && elided.startsWith(text.left(3)), qPrintable(elided));
+        const QString name = "ip-10-12-200-31.eu-central-1.compute.internal";
+        for (const QString pattern :
+             {"Suspected by %1; will be declared dead in 5 s", "节点%1未响应，将被宣告失效",
+              R"({"host":"%1","price":1999})"}) {
+            const QString text = pattern.arg(name);
+            const QString elided =
+                elideText(text, font, QFontMetrics(font).horizontalAdvance(text) - 20);
+            QVERIFY2(elided.contains(name) && elided.endsWith(QChar(0x2026)), qPrintable(elided));
         }
-        const QString both = cut(name + " suspects web-production-0017; it refutes", 0.7);
-        QVERIFY2(both.contains("GN6 suspects we") && both.contains("17; it refutes"),
-                 qPrintable(both));
-        const QString prose = cut("nobody knows the configuration of the others", 0.7);
-        QVERIFY2(prose.startsWith("nobody knows the conf") && prose.endsWith(QChar(0x2026)),
-                 qPrintable(prose));
-        QVERIFY(cut(name, 0.5).endsWith("N6"));
-        QVERIFY(
-            cut("user: {\"key\":\"color\",\"value\":\"red\"} · msgpack", 0.7).contains("color"));
-        QCOMPARE(elideText("web-1 is alive", font, 500), QStringLiteral("web-1 is alive"));
     }
 
-    void keepsTheNameIfTheSentenceCannotFit() {
-        const QFont font = fontForRole(FontRole::Body);
-        const QString start =
-            "Dead since 03:49:25. Declared dead by swimscope-vm. No longer probed";
-        const QString elided =
-            elideText(start + " by its peers since 03:50:00. The agents list the node.", font,
-                      QFontMetrics(font).horizontalAdvance(start));
-        QVERIFY2(elided.contains("by swimscope-vm. No"), qPrintable(elided));
+    void keepsRealNamesDistinct() {
+        for (const QString pattern :
+             {"ip-10-12-200-3%1.eu-central-1.compute.internal",
+              "ip-10-12-200-3%1.eu-central-1.compute.internal.dc1",
+              "loki-distributor-7d9f8c6b5d-x2k4%1", "01MBBVZZTW7X4C69SKC8NVVKZ%1"}) {
+            for (const int width : {70, 120, 180}) {
+                const QFont font = fontForRole(FontRole::Body);
+                const QString elided = elideText(pattern.arg(1), font, width);
+                QVERIFY2(elided != elideText(pattern.arg(2), font, width), qPrintable(elided));
+            }
+        }
     }
 
     void keepsHostsInSameDomainDistinct() {

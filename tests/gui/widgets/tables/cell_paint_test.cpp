@@ -43,20 +43,18 @@ private Q_SLOTS:
         QVERIFY(countPaintedPixels(image.copy(100, 0, 100, 30), Qt::white) > 10);
     }
 
-    void marksSelectedRowWithAccentBar() {
+    void tintsSelectedRow() {
         QStyleOptionViewItem option;
         option.rect = QRect(0, 0, 100, kRowHeight);
-        const auto row = [&](bool first) {
-            return renderImage({100, kRowHeight}, theme().surface, [&](QPainter& painter) {
-                paintRowBackground(painter, option, first);
-            });
+        const auto row = [&] {
+            return renderImage({100, kRowHeight}, theme().surface,
+                               [&](QPainter& painter) { paintRowBackground(painter, option); });
         };
-        QCOMPARE(countPixels(row(true), theme().accent), 0);
+        QCOMPARE(countPixels(row(), theme().selection), 0);
         option.state = QStyle::State_Selected | QStyle::State_Active;
-        QVERIFY(countPixels(row(true), theme().accent) > 20);
-        QVERIFY(countPixels(row(false), theme().selection) > 1000);
+        QVERIFY(countPixels(row(), theme().selection) > 1000);
         option.state = QStyle::State_Selected;
-        QVERIFY(countPixels(row(false), theme().selectionInactive) > 1000);
+        QVERIFY(countPixels(row(), theme().selectionInactive) > 1000);
     }
 
     void configuresTable() {

@@ -115,18 +115,6 @@ private Q_SLOTS:
         QCOMPARE(left.count(), 1);
     }
 
-    void syncsChipsWithField() {
-        QToolButton* chip = m_bar->addChip("chip", "state:dead");
-        chip->click();
-        QCOMPARE(m_bar->text(), QStringLiteral("state:dead"));
-        m_bar->setText("state:dead x");
-        QVERIFY(!chip->isChecked());
-        m_bar->setText("state:dead ");
-        QVERIFY(chip->isChecked());
-        chip->click();
-        QCOMPARE(m_bar->text(), QString());
-    }
-
     void showsACount() {
         m_bar->setCountText("3 of 7 nodes");
         QCOMPARE(m_bar->findChild<QLabel*>("filterCount")->text(), QStringLiteral("3 of 7 nodes"));

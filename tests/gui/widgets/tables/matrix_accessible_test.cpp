@@ -21,12 +21,6 @@ public:
     }
     QAccessibleInterface* accessible() { return QAccessible::queryAccessibleInterface(this); }
     QAccessibleTableInterface* table() { return accessible()->tableInterface(); }
-
-protected:
-    void paintCell(QPainter&, const QRect&, int, int) override {}
-    QString cellText(int row, int column) const override {
-        return QStringLiteral("%1 about %2").arg(column).arg(row);
-    }
 };
 
 }  // namespace

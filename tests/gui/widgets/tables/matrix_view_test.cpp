@@ -1,12 +1,9 @@
 #include "gui/widgets/tables/matrix_view.h"
 
 #include <QElapsedTimer>
-#include <QPainter>
 #include <QScrollBar>
 #include <QSignalSpy>
-#include <set>
 
-#include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/square_model.h"
@@ -17,24 +14,12 @@ using namespace swimscope::gui::test;
 
 namespace {
 
-/// Square matrix of `edge` by `edge` cells with numbered names. It records which cells were
-/// painted.
 class NumberMatrix final : public SquareModelOwner, public MatrixView {
 public:
     explicit NumberMatrix(int edge) : SquareModelOwner(edge), MatrixView(model) {}
     void breakBefore(int at) {
-        setGroupBreaks({at}, {at});
+        model.breaks = {at};
         rebuild();
-    }
-    std::set<std::pair<int, int>> painted;
-
-protected:
-    void paintCell(QPainter& painter, const QRect& cell, int row, int column) override {
-        painter.fillRect(cell.adjusted(8, 8, -8, -8), theme().aliveFill);
-        painted.insert({row, column});
-    }
-    QString cellText(int row, int column) const override {
-        return QStringLiteral("%1 of %2").arg(column).arg(row);
     }
 };
 
@@ -58,10 +43,10 @@ private Q_SLOTS:
         QCOMPARE(selected.count(), 1);
         QCOMPARE(matrix.selectedRow(), 3);
         QCOMPARE(matrix.selectedColumn(), 1);
-        QCOMPARE(matrix.accessibleDescription(), QStringLiteral("1 of 3"));
+        QCOMPARE(matrix.accessibleDescription(), QStringLiteral("1 about 3"));
     }
 
-    void givesFreeSpaceToLongNames() {
+    void wrapsOrSlantsLongHeaders() {
         NumberMatrix few(3);
         NumberMatrix many(100);
         for (NumberMatrix* matrix : {&few, &many}) {
@@ -72,18 +57,17 @@ private Q_SLOTS:
         }
         const int name =
             QFontMetrics(fontForRole(FontRole::Body)).horizontalAdvance(few.model.rowPrefix);
-        QTRY_VERIFY(few.cellRect(0, 0).left() > name && few.cellRect(0, 0).top() > name);
+        QTRY_VERIFY(few.cellRect(0, 0).left() > name && few.cellRect(0, 0).top() < name / 2);
         QCOMPARE(few.horizontalScrollBar()->maximum(), 0);
-        QVERIFY(many.cellRect(0, 0).left() < name && many.cellRect(0, 0).top() < name);
+        QTRY_VERIFY(many.cellRect(0, 0).left() > name && many.cellRect(0, 0).top() > name / 2);
     }
 
     void leavesGapsAtBreaks() {
         NumberMatrix matrix(5);
         show(matrix);
-        const QRect before = matrix.cellRect(2, 2);
         matrix.breakBefore(2);
-        QVERIFY(matrix.cellRect(2, 2).left() > before.left());
-        QCOMPARE(matrix.cellRect(1, 1).left() + before.width(), before.left());
+        QVERIFY(matrix.cellRect(2, 2).left() > matrix.cellRect(1, 1).right() + 1);
+        QCOMPARE(matrix.cellRect(1, 1).left(), matrix.cellRect(0, 0).right() + 1);
         QTest::mouseClick(matrix.viewport(), Qt::LeftButton, {}, matrix.cellRect(2, 4).center());
         QCOMPARE(matrix.selectedRow(), 2);
         QCOMPARE(matrix.selectedColumn(), 4);
@@ -110,19 +94,19 @@ private Q_SLOTS:
     void paintsOnlyVisibleCells() {
         NumberMatrix matrix(5000);
         show(matrix);
-        matrix.painted.clear();
+        matrix.model.painted.clear();
         QElapsedTimer timer;
         timer.start();
         grabImage(matrix);
         qInfo("5,000 by 5,000 cells: %.2f ms per frame, %zu cells painted",
-              static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.painted.size());
-        QVERIFY(!matrix.painted.empty());
-        QVERIFY(matrix.painted.size() < 2000);
+              static_cast<double>(timer.nsecsElapsed()) / 1e6, matrix.model.painted.size());
+        QVERIFY(!matrix.model.painted.empty());
+        QVERIFY(matrix.model.painted.size() < 2000);
         matrix.selectCell(matrix.model.index(0, 0));
         QTest::keyClick(&matrix, Qt::Key_End);
-        matrix.painted.clear();
+        matrix.model.painted.clear();
         grabImage(matrix);
-        QVERIFY(matrix.painted.count({0, 4999}) == 1);
+        QVERIFY(matrix.model.painted.count({0, 4999}) == 1);
         QVERIFY(matrix.viewport()->rect().contains(matrix.cellRect(0, 4999)));
     }
 

@@ -1,0 +1,17 @@
+#include "gui/models/common/node_label.h"
+
+#include "engine/diagnosis/cluster_status.h"
+#include "engine/diagnosis/node_label.h"
+
+namespace swimscope::gui {
+
+QString labelNode(const NodeName& name, const base::Endpoint& address) {
+    return NodeName(diagnosis::labelNode(name.wireBytes(), address)).escaped();
+}
+
+QString labelNode(const NodeName& name, const diagnosis::ClusterStatus* status) {
+    const diagnosis::MemberStatus* member = status ? status->find(name.wireBytes()) : nullptr;
+    return member ? labelNode(name, member->address()) : name.escaped();
+}
+
+}  // namespace swimscope::gui

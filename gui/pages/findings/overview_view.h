@@ -1,0 +1,62 @@
+#pragma once
+
+#include <QList>
+
+#include "gui/pages/inspector/inspector_view.h"
+
+class QLabel;
+class QPushButton;
+
+namespace swimscope::gui {
+
+class FindingsModel;
+class GlyphLabel;
+class ListSection;
+class SessionStatus;
+class WrappingLabel;
+
+/// The inspector's content while nothing is selected: the active incidents with their advice, the
+/// join address, the servers and the checks.
+class OverviewView final : public InspectorView {
+    Q_OBJECT
+
+public:
+    /// The models must outlive the view.
+    OverviewView(const FindingsModel& findings, const SessionStatus& session,
+                 QWidget* parent = nullptr);
+
+Q_SIGNALS:
+    void findingRequested(const QString& id);
+    /// Emitted to show the list of all incidents.
+    void listRequested();
+
+private:
+    struct IncidentRow {
+        QWidget* widget;
+        GlyphLabel* glyph;
+        WrappingLabel* title;
+        WrappingLabel* advice;
+        QPushButton* details;
+    };
+
+    QWidget* addIncidentRow(QWidget* body);
+    void requestFinding(int row);
+    /// Does nothing while the view is hidden.
+    void refresh();
+    QString summarize() const;
+    void showIncidents();
+    void showJoinAddress();
+    void showChecks();
+
+    const FindingsModel& m_findings;
+    const SessionStatus& m_session;
+    QLabel* m_summary;
+    QList<IncidentRow> m_incidents;
+    QPushButton* m_more;
+    ListSection* m_address;
+    QPushButton* m_copy;
+    ListSection* m_pools;
+    ListSection* m_checks;
+};
+
+}  // namespace swimscope::gui
