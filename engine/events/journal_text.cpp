@@ -1,5 +1,6 @@
 #include "engine/events/journal_text.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/base/format.h"
@@ -363,7 +364,18 @@ OptionalEntry describe(const diagnosis::Change& event, const JournalContext& con
     return entry;
 }
 
-OptionalEntry describe(const diagnosis::FindingEvent& event, const JournalContext&) {
+/// Returns true if the fault of an ended symptom persists under another finding.
+bool isSuperseded(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status) {
+    const auto isDown = [&status](const std::string& node) {
+        const diagnosis::MemberStatus* member = status.find(node);
+        return member && (member->verdict() == diagnosis::Verdict::Dead ||
+                          member->verdict() == diagnosis::Verdict::Suspect);
+    };
+    return !finding.explainedBy.empty() ||
+           (diagnosis::isSymptom(finding.cause) && std::ranges::any_of(finding.nodes, isDown));
+}
+
+OptionalEntry describe(const diagnosis::FindingEvent& event, const JournalContext& context) {
     using Step = diagnosis::FindingEvent::Kind;
     // A restored finding has its entry in the history.
     if (event.kind == Step::Restored || (event.kind == Step::Changed && !event.isNotable)) {
@@ -382,10 +394,10 @@ OptionalEntry describe(const diagnosis::FindingEvent& event, const JournalContex
     } else if (event.kind == Step::Ended) {
         entry.kind = JournalKind::FindingResolved;
         entry.severity = JournalSeverity::Info;
-        // The fault persists under the finding of its cause, which has its own entries.
-        entry.isRoutine = !finding.explainedBy.empty();
         if (finding.isNoLongerChecked()) {
             entry.kind = JournalKind::FindingUnchecked;
+        } else if (isSuperseded(finding, context.status)) {
+            entry.isRoutine = true;
         } else if (!finding.isEndObserved()) {
             entry.text = phrase("{0} (exact end not observed)", finding.text);
         }

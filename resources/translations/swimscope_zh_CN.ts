@@ -12239,8 +12239,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>已从所有成员表中清除（时间：%1）。</translation>
         </message>
         <message>
-            <source>Replaced by %1.</source>
-            <translation>已被 %1 替换。</translation>
+            <source>Appears to have been replaced by %1.</source>
+            <translation>似乎已被 %1 替换。</translation>
         </message>
         <message>
             <source>No longer probed by its peers since %1. The agents list the node as %2.</source>

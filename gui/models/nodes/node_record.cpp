@@ -62,11 +62,12 @@ bool NodeRecord::isDeadOrLeft() const {
 }
 
 bool NodeRecord::isLongGone(base::WallTime now) const {
-    constexpr std::chrono::minutes kRecentPeriod{5};
+    // A rollout causes many leaves, and none of them needs attention.
+    const std::chrono::seconds recentPeriod{state() == MemberState::Left ? 20 : 300};
     if (!isDeadOrLeft()) {
         return false;
     }
-    return status.isAcknowledged() || successor || timeBetween(since, now) >= kRecentPeriod;
+    return status.isAcknowledged() || successor || timeBetween(since, now) >= recentPeriod;
 }
 
 std::optional<base::Duration> NodeRecord::lastRtt() const {

@@ -145,9 +145,9 @@ QString nodeStatusText(const NodeRecord& record, base::WallTime now,
     }
     QString text = describeState(record, now, status);
     if (record.successor) {
-        text =
-            text.trimmed() + QLatin1Char(' ') +
-            NodeStatusText::tr("Replaced by %1.").arg(record.successor->escaped().toHtmlEscaped());
+        text = text.trimmed() + QLatin1Char(' ') +
+               NodeStatusText::tr("Appears to have been replaced by %1.")
+                   .arg(record.successor->escaped().toHtmlEscaped());
     }
     if (record.status.isAcknowledged()) {
         text = text.trimmed() + QLatin1Char(' ') + NodeStatusText::tr("Acknowledged.");

@@ -122,6 +122,21 @@ TEST(Journal, AnnouncesNoRecoveryIfACauseReplacesASymptom) {
     }
 }
 
+TEST(Journal, AnnouncesNoRecoveryOfANodeThatIsDown) {
+    for (const auto verdict : {diagnosis::Verdict::Alive, diagnosis::Verdict::Dead}) {
+        auto status = std::make_shared<diagnosis::ClusterStatus>();
+        diagnosis::NodeEvaluation node;
+        node.nodeVerdict = {verdict};
+        status->members.append({wire::Identity::create({"node-00158"}), node});
+        diagnosis::Finding symptom;
+        symptom.nodes = {"node-00158"};
+        const diagnosis::FindingEvent ended{diagnosis::FindingEvent::Kind::Ended, symptom};
+        const auto entries = select<JournalEntry>(
+            test::FeedSource().convert({at(1s, StatusUpdated{status}), at(2s, ended)}));
+        EXPECT_EQ(entries.at(0).isRoutine, verdict == diagnosis::Verdict::Dead);
+    }
+}
+
 TEST(Journal, FailedCommandDoesNotQuoteAKey) {
     const swim::CommandResult result{1, true, false, base::verbatim(std::string(32, 'f')), {}};
     EXPECT_EQ(
