@@ -71,8 +71,8 @@ std::size_t measureDepth(const json::Value& value) {
     return isContainer ? depth + 1 : 0;
 }
 
-/// Returns true for JSON or msgpack with at most `maxDepth` levels. Unlike protobuf, those formats
-/// name their fields.
+/// Returns true for JSON, msgpack or gob with at most `maxDepth` levels. Unlike protobuf, those
+/// formats name their fields.
 bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
     return payload.isStructured() && payload.format != DecodedPayload::Format::Protobuf &&
            measureDepth(payload.value) <= maxDepth;
@@ -93,7 +93,9 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
         return PayloadFormat::Empty;
     }
     const DecodedPayload decoded = decodePayload(payload);
-    if (!decoded.isGuess() && hasNamedFields(decoded, kMaxMetaDepth) &&
+    // The local node cannot write gob without a sample.
+    const bool canBeWritten = !decoded.isGuess() && decoded.format != DecodedPayload::Format::Gob;
+    if (canBeWritten && hasNamedFields(decoded, kMaxMetaDepth) &&
         decoded.value.type == json::Type::Object) {
         return decoded.format == DecodedPayload::Format::Json ? PayloadFormat::Json
                                                               : PayloadFormat::Msgpack;

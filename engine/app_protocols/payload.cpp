@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/gob_json.h"
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
@@ -42,6 +43,14 @@ std::optional<json::Value> matchLongText(base::BytesView bytes) {
     return bytes.size() >= kMinTextRun ? matchText(bytes) : std::nullopt;
 }
 
+std::optional<json::Value> decodeGobContainer(base::BytesView bytes) {
+    std::optional<json::Value> value = decodeGob(bytes);
+    if (value && value->type != json::Type::Object && value->type != json::Type::Array) {
+        return std::nullopt;
+    }
+    return value;
+}
+
 struct Candidate {
     Format format;
     bool hasTypeByte;
@@ -50,7 +59,8 @@ struct Candidate {
 constexpr Candidate kCandidates[] = {
     {Format::Json, false, parseJsonContainer}, {Format::Json, true, parseJsonContainer},
     {Format::Text, false, matchText},          {Format::Msgpack, false, decodeMsgpack},
-    {Format::Msgpack, true, decodeMsgpack},    {Format::Protobuf, false, decodeProtobuf},
+    {Format::Msgpack, true, decodeMsgpack},    {Format::Gob, false, decodeGobContainer},
+    {Format::Gob, true, decodeGobContainer},   {Format::Protobuf, false, decodeProtobuf},
     {Format::Text, true, matchLongText},       {Format::Protobuf, true, decodeProtobuf},
 };
 
@@ -110,6 +120,8 @@ base::Phrase nameFormat(Format format) {
             return base::verbatim("msgpack");
         case Format::Protobuf:
             return base::verbatim("protobuf");
+        case Format::Gob:
+            return base::verbatim("gob");
         case Format::Keys:
             return base::phrase("gossip keys (redacted)");
         case Format::Binary:
@@ -123,6 +135,9 @@ base::Phrase nameFormat(Format format) {
 base::Phrase DecodedPayload::describeFormat() const {
     if (!productFormat.empty()) {
         return base::verbatim(productFormat);
+    }
+    if (isUntypedGob) {
+        return base::phrase("gob without type definitions (guess)");
     }
     if (typeByte) {
         return base::phrase("type {0} + {1} (guess)", std::to_string(*typeByte),
@@ -145,7 +160,7 @@ DecodedPayload decodePayload(base::BytesView bytes) {
                     *std::move(value)};
         }
     }
-    return {};
+    return {.isUntypedGob = isGobWithoutTypes(bytes) || isGobWithoutTypes(bytes.subspan(1))};
 }
 
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
@@ -163,7 +178,9 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
         // The redactor cannot recognize a key by its printable bytes alone, so it runs first.
         constexpr std::size_t kLongestKeyText = 64;
         const std::string_view start = base::asText(bytes).substr(0, maxChars + kLongestKeyText);
-        return formatBinary(base::asBytes(base::maskKnownKeys(start)), maxChars);
+        const base::Phrase line = formatBinary(base::asBytes(base::maskKnownKeys(start)), maxChars);
+        return decoded.isUntypedGob ? base::phrase("{0} · {1}", line, decoded.describeFormat())
+                                    : line;
     }
     const std::string content = decoded.isStructured()
                                     ? json::write(decoded.value)

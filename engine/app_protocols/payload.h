@@ -20,19 +20,22 @@ struct DecodedPayload {
         Json,
         Msgpack,
         Protobuf,
+        Gob,
         /// A message with gossip keys, which must not be displayed; see containsKeys().
         Keys,
     };
     Format format = Format::Binary;
     /// The first byte, if `format` applies only to the rest.
     std::optional<std::uint8_t> typeByte{};
-    /// An object or array if isStructured(). The keys of a protobuf message are its field numbers.
+    /// An object or array if isStructured(). protobuf_json.h and gob_json.h have the notations.
     json::Value value{};
     /// The name of a product's message type, which replaces that of `format`.
     std::string productFormat{};
+    /// True if a Binary payload appears to be gob that lacks its type definitions.
+    bool isUntypedGob = false;
 
     bool isStructured() const {
-        return format == Format::Json || format == Format::Msgpack || format == Format::Protobuf;
+        return value.type == json::Type::Object || value.type == json::Type::Array;
     }
     /// Returns true if unrelated bytes can match the format by chance.
     bool isGuess() const {
@@ -47,8 +50,9 @@ struct DecodedPayload {
 ///  1. JSON, also after a type byte
 ///  2. Printable text, which therefore wins over every binary format
 ///  3. msgpack, also after a type byte
-///  4. protobuf
-///  5. Printable text or protobuf after a type byte
+///  4. gob, also after a type byte
+///  5. protobuf
+///  6. Printable text or protobuf after a type byte
 ///
 /// Only maps and arrays count as JSON or msgpack. A payload above kMaxDecodedBytes is Text or
 /// Binary.

@@ -4,9 +4,11 @@
 #include <charconv>
 #include <utility>
 
+#include "engine/app_protocols/gob_json.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/msgpack_json.h"
 #include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/protobuf_json.h"
 
 namespace swimscope::app_protocols {
 
@@ -43,7 +45,12 @@ base::Phrase describeTextPosition(std::string_view text, std::size_t offset) {
     return base::phrase("line {0}, column {1}", std::to_string(line), std::to_string(column));
 }
 
-EncodedPayload encodeHexText(std::string_view text) {
+EncodedPayload encodePlainText(const PayloadSource& source) {
+    return {base::toBytes(std::string_view(source.text))};
+}
+
+EncodedPayload encodeHexText(const PayloadSource& source) {
+    const std::string_view text = source.text;
     EncodedPayload result;
     if (base::fromHex(text, result.bytes)) {
         return result;
@@ -73,62 +80,140 @@ base::Phrase describeJsonError(std::string_view text, std::optional<std::size_t>
     return base::phrase("Invalid JSON at {0}", position);
 }
 
-EncodedPayload encodeJsonText(const PayloadSource& source) {
-    const std::string_view text = source.text;
-    json::ParseResult parsed = json::parseStrictly(text, kMaxJsonDepth);
-    if (!parsed.value) {
-        return {.error = describeJsonError(text, parsed.errorOffset),
-                .errorOffset = parsed.errorOffset};
-    }
-    if (source.syntax == Syntax::Json) {
-        return {base::toBytes(text)};
-    }
-    if (const json::Value* integer = findOversizedInteger(*parsed.value)) {
-        const std::size_t offset = text.find(integer->text);
+EncodedPayload toEncodedPayload(base::Result<base::Bytes> bytes) {
+    return bytes ? EncodedPayload{*std::move(bytes)}
+                 : EncodedPayload{.error = bytes.error().phrase()};
+}
+
+EncodedPayload keepJsonText(const PayloadSource& source, json::Value&&) {
+    return encodePlainText(source);
+}
+
+EncodedPayload convertToMsgpack(const PayloadSource& source, json::Value&& value) {
+    if (const json::Value* integer = findOversizedInteger(value)) {
+        const std::size_t offset = source.text.find(integer->text);
         return {.error = base::phrase("Invalid integer at {0}: expected at most 64 bits",
-                                      describeTextPosition(text, offset)),
+                                      describeTextPosition(source.text, offset)),
                 .errorOffset = offset};
     }
+    MsgpackDocument document = decodeMsgpackLosslessly(source.sample).value_or(MsgpackDocument());
+    document.value = std::move(value);
     EncodedPayload result;
-    appendMsgpack(result.bytes, {*std::move(parsed.value), source.signedKeys});
+    appendMsgpack(result.bytes, document);
     return result;
 }
 
-std::optional<PayloadSource> toMsgpackSource(base::BytesView body,
-                                             std::optional<std::uint8_t> typeByte) {
-    std::optional<MsgpackDocument> document = decodeMsgpackLosslessly(body);
-    if (!document) {
-        return std::nullopt;
+EncodedPayload convertToProtobuf(const PayloadSource&, json::Value&& value) {
+    return toEncodedPayload(encodeProtobuf(value));
+}
+
+EncodedPayload convertToGob(const PayloadSource& source, json::Value&& value) {
+    return toEncodedPayload(encodeGob(value, source.sample));
+}
+
+template <auto kConvert>
+EncodedPayload encodeJsonText(const PayloadSource& source) {
+    json::ParseResult parsed = json::parseStrictly(source.text, kMaxJsonDepth);
+    if (!parsed.value) {
+        return {.error = describeJsonError(source.text, parsed.errorOffset),
+                .errorOffset = parsed.errorOffset};
     }
-    std::string text = json::write(document->value);
-    if (text.size() > kMaxDecodedBytes || !isEditableText(base::asBytes(text))) {
-        return std::nullopt;
-    }
-    return PayloadSource{Syntax::Msgpack, std::move(text), typeByte,
-                         std::move(document->signedKeys)};
+    return kConvert(source, *std::move(parsed.value));
+}
+
+std::optional<std::string> readPlainText(base::BytesView body) {
+    return std::string(base::asText(body));
+}
+
+std::optional<std::string> readMsgpackText(base::BytesView body) {
+    const std::optional<MsgpackDocument> document = decodeMsgpackLosslessly(body);
+    return document ? std::optional(json::write(document->value)) : std::nullopt;
+}
+
+template <auto kDecode>
+std::optional<std::string> readJsonText(base::BytesView body) {
+    const std::optional<json::Value> value = kDecode(body);
+    return value ? std::optional(json::write(*value)) : std::nullopt;
+}
+
+struct SourceFormat {
+    Syntax syntax;
+    std::string_view name;
+    /// The result of decodePayload() for a payload in this format.
+    DecodedPayload::Format detectedAs;
+    /// Returns nullopt if the text would lose a value or a type. Null unless the text is JSON.
+    std::optional<std::string> (*decode)(base::BytesView body);
+    EncodedPayload (*encode)(const PayloadSource& source);
+};
+/// In the order of Syntax.
+constexpr SourceFormat kSourceFormats[] = {
+    {Syntax::Text, "text", DecodedPayload::Format::Text, nullptr, encodePlainText},
+    {Syntax::Hex, "hex", DecodedPayload::Format::Binary, nullptr, encodeHexText},
+    {Syntax::Json, "json", DecodedPayload::Format::Json, readPlainText,
+     encodeJsonText<keepJsonText>},
+    {Syntax::Msgpack, "msgpack", DecodedPayload::Format::Msgpack, readMsgpackText,
+     encodeJsonText<convertToMsgpack>},
+    {Syntax::Protobuf, "protobuf", DecodedPayload::Format::Protobuf, readJsonText<decodeProtobuf>,
+     encodeJsonText<convertToProtobuf>},
+    {Syntax::Gob, "gob", DecodedPayload::Format::Gob, readJsonText<decodeGob>,
+     encodeJsonText<convertToGob>},
+};
+
+const SourceFormat& findSourceFormat(Syntax syntax) {
+    return kSourceFormats[static_cast<std::size_t>(syntax)];
 }
 
 }  // namespace
 
-base::Result<std::uint8_t> parseTypeByte(std::string_view text) {
-    std::uint8_t value = 0;
-    const char* end = text.data() + text.size();
-    const auto parsed = std::from_chars(text.data(), end, value);
-    if (parsed.ec != std::errc() || parsed.ptr != end) {
-        return base::Error{base::phrase("Invalid type byte: expected a number from 0 to 255")};
+std::string_view syntaxName(Syntax syntax) {
+    return findSourceFormat(syntax).name;
+}
+
+base::Status PayloadOptions::set(std::string_view name, std::string_view value) {
+    if (name == "--format") {
+        const auto format = std::ranges::find(kSourceFormats, value, &SourceFormat::name);
+        if (format == std::end(kSourceFormats)) {
+            return base::Error{
+                base::phrase("Invalid format: expected text, hex, json, msgpack, protobuf or gob")};
+        }
+        syntax = format->syntax;
+    } else if (name == "--sample") {
+        sample.clear();
+        if (!base::fromHex(value, sample) || !toJsonSource(sample)) {
+            return base::Error{base::phrase(
+                "Invalid sample: expected a JSON, msgpack, protobuf or gob payload in hex")};
+        }
+    } else {
+        const char* end = value.data() + value.size();
+        const auto parsed = std::from_chars(value.data(), end, typeByte.emplace());
+        if (parsed.ec != std::errc() || parsed.ptr != end) {
+            return base::Error{base::phrase("Invalid type byte: expected a number from 0 to 255")};
+        }
     }
-    return value;
+    return {};
+}
+
+base::Result<base::Bytes> PayloadOptions::encode(std::string text) const {
+    PayloadSource source = toJsonSource(sample).value_or(PayloadSource());
+    source.syntax = syntax.value_or(source.syntax);
+    source.text = std::move(text);
+    if (typeByte) {
+        source.typeByte = typeByte;
+    }
+    EncodedPayload encoded = encodePayload(source);
+    if (!encoded.error.empty()) {
+        return base::Error{encoded.error};
+    }
+    return std::move(encoded.bytes);
+}
+
+bool PayloadOptions::isPlainText() const {
+    const bool isText = syntax.value_or(Syntax::Text) == Syntax::Text || syntax == Syntax::Json;
+    return isText && !typeByte && sample.empty();
 }
 
 EncodedPayload encodePayload(const PayloadSource& source) {
-    EncodedPayload result;
-    if (source.syntax == Syntax::Text) {
-        result.bytes = base::toBytes(base::asBytes(source.text));
-    } else if (source.syntax == Syntax::Hex) {
-        result = encodeHexText(source.text);
-    } else {
-        result = encodeJsonText(source);
-    }
+    EncodedPayload result = findSourceFormat(source.syntax).encode(source);
     if (source.typeByte && result.error.empty()) {
         result.bytes.insert(result.bytes.begin(), *source.typeByte);
     }
@@ -160,13 +245,16 @@ std::optional<PayloadSource> toTextSource(base::BytesView bytes) {
 std::optional<PayloadSource> toJsonSource(base::BytesView bytes) {
     const DecodedPayload decoded = decodePayload(bytes);
     const base::BytesView body = bytes.subspan(decoded.typeByte ? 1 : 0);
-    if (decoded.format == DecodedPayload::Format::Msgpack) {
-        return toMsgpackSource(body, decoded.typeByte);
+    const auto format =
+        std::ranges::find(kSourceFormats, decoded.format, &SourceFormat::detectedAs);
+    if (format == std::end(kSourceFormats) || format->decode == nullptr) {
+        return std::nullopt;
     }
-    if (decoded.format == DecodedPayload::Format::Json && isEditableText(body)) {
-        return PayloadSource{Syntax::Json, std::string(base::asText(body)), decoded.typeByte};
+    std::optional<std::string> text = format->decode(body);
+    if (!text || text->size() > kMaxDecodedBytes || !isEditableText(base::asBytes(*text))) {
+        return std::nullopt;
     }
-    return std::nullopt;
+    return PayloadSource{format->syntax, *std::move(text), decoded.typeByte, base::toBytes(body)};
 }
 
 PayloadSource toReadableSource(base::BytesView bytes) {

@@ -3,17 +3,32 @@
 #include <optional>
 
 #include "engine/base/bytes.h"
+#include "engine/base/result.h"
 #include "engine/json/json.h"
 
+/// Converts between protobuf and JSON without a schema. Callable from any thread.
+///
+/// A message is an object with the fields in their order. A key is a field number, and consecutive
+/// repetitions of a field are an array. An integer or a Boolean is a varint, and a string or an
+/// object is length-delimited. Any other type follows the number, as in "3:double":
+///
+///  - double, float, fixed64, fixed32: a number of that fixed width
+///  - sint: a ZigZag varint
+///  - bytes: a string of hex digits
+///  - packed: an array of varints in one field
+///  - delimited: an array of length-prefixed messages in one field
+///
+/// A top-level array is a sequence of length-prefixed messages.
 namespace swimscope::app_protocols {
 
-/// Decodes a protobuf message without a schema, as `protoc --decode_raw` does. The keys are the
-/// field numbers, and a repeated field is an array. A length-delimited field is text if it is
-/// printable, else a nested message if it is one, and else a string such as "0x7f000001". Numbers
-/// are unsigned.
+/// Returns a value that encodes to exactly `bytes`, so a wrong guess of a type changes no data. A
+/// fixed-width field is a float if that has an ordinary magnitude.
 ///
 /// Returns nullopt if `bytes` is empty, malformed or longer than kMaxDecodedBytes, or if it has a
-/// group or an implausible field number. Callable from any thread.
+/// group, a padded varint or an implausible field number.
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes);
+
+/// The error names the first invalid field.
+base::Result<base::Bytes> encodeProtobuf(const json::Value& value);
 
 }  // namespace swimscope::app_protocols

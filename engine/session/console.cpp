@@ -28,40 +28,12 @@ ConsoleLine toConsoleLine(SessionCommand command) {
 struct SendOptions {
     bool bestEffort = false;
     bool envelope = false;
-    bool hex = false;
-    bool msgpack = false;
-    /// The unparsed value of --type-byte.
-    std::optional<std::string> typeByte;
+    app_protocols::PayloadOptions payload;
 
     const char* contentType() const {
-        const bool isBinary = hex || msgpack || typeByte;
-        return isBinary ? "application/octet-stream" : "text/plain";
+        return payload.isPlainText() ? "text/plain" : "application/octet-stream";
     }
 };
-
-base::Result<base::Bytes> readPayload(Arguments& arguments, const SendOptions& options) {
-    if (options.hex && options.msgpack) {
-        return base::Error{base::phrase("Cannot combine --hex and --msgpack")};
-    }
-    app_protocols::PayloadSource source{.text = arguments.takeRestOfLine()};
-    if (options.hex) {
-        source.syntax = app_protocols::PayloadSource::Syntax::Hex;
-    } else if (options.msgpack) {
-        source.syntax = app_protocols::PayloadSource::Syntax::Msgpack;
-    }
-    if (options.typeByte) {
-        const auto typeByte = app_protocols::parseTypeByte(*options.typeByte);
-        if (!typeByte) {
-            return base::Error{typeByte.error()};
-        }
-        source.typeByte = *typeByte;
-    }
-    app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
-    if (!encoded.error.empty()) {
-        return base::Error{encoded.error};
-    }
-    return std::move(encoded.bytes);
-}
 
 /// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
 /// message.
@@ -72,23 +44,26 @@ base::Error makeOptionError(Arguments& arguments) {
                      base::truncateText(arguments.takeNext(), kMaxQuotedLength))};
 }
 
-SendOptions takeOptions(Arguments& arguments, bool isUnicast) {
+base::Result<SendOptions> takeOptions(Arguments& arguments, bool isUnicast) {
+    const auto& names = app_protocols::PayloadOptions::kNames;
+    const auto takeName = [&arguments](std::string_view name) { return arguments.takeIf(name); };
     SendOptions options;
-    while (true) {
-        if (isUnicast && arguments.takeIf("--best-effort")) {
+    while (arguments.isNextOption()) {
+        if (isUnicast && takeName("--udp")) {
             options.bestEffort = true;
-        } else if (arguments.takeIf("--envelope")) {
+        } else if (takeName("--envelope")) {
             options.envelope = true;
-        } else if (arguments.takeIf("--hex")) {
-            options.hex = true;
-        } else if (arguments.takeIf("--msgpack")) {
-            options.msgpack = true;
-        } else if (arguments.takeIf("--type-byte")) {
-            options.typeByte = arguments.empty() ? std::string() : arguments.takeNext();
+        } else if (const auto name = std::ranges::find_if(names, takeName);
+                   name != std::end(names)) {
+            const std::string value = arguments.empty() ? std::string() : arguments.takeNext();
+            if (const base::Status status = options.payload.set(*name, value); !status) {
+                return base::Error{status.error()};
+            }
         } else {
-            return options;
+            return makeOptionError(arguments);
         }
     }
+    return options;
 }
 
 template <typename Command>
@@ -132,45 +107,45 @@ ParseResult parseMode(Arguments& arguments) {
 }
 
 ParseResult parseSend(Arguments& arguments) {
-    const SendOptions options = takeOptions(arguments, /*isUnicast=*/true);
-    if (arguments.isNextOption()) {
-        return makeOptionError(arguments);
+    const auto options = takeOptions(arguments, /*isUnicast=*/true);
+    if (!options) {
+        return base::Error{options.error()};
     }
     if (arguments.remaining() < 2) {
         return base::Error{
-            base::phrase("Usage: send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte "
-                         "N] NODE TEXT")};
+            base::phrase("Usage: send [--udp] [--envelope] [--format F] [--type-byte N] "
+                         "[--sample HEX] NODE TEXT")};
     }
     SendCommand send;
     send.node = arguments.takeNext();
-    auto payload = readPayload(arguments, options);
+    auto payload = options->payload.encode(arguments.takeRestOfLine());
     if (!payload) {
         return base::Error{payload.error()};
     }
     send.payload = *std::move(payload);
-    send.contentType = options.contentType();
-    send.reliable = !options.bestEffort;
-    send.envelope = options.envelope;
+    send.contentType = options->contentType();
+    send.reliable = !options->bestEffort;
+    send.envelope = options->envelope;
     return toConsoleLine(std::move(send));
 }
 
 ParseResult parseBroadcast(Arguments& arguments) {
-    const SendOptions options = takeOptions(arguments, /*isUnicast=*/false);
-    if (arguments.isNextOption()) {
-        return makeOptionError(arguments);
+    const auto options = takeOptions(arguments, /*isUnicast=*/false);
+    if (!options) {
+        return base::Error{options.error()};
     }
     if (arguments.empty()) {
-        return base::Error{
-            base::phrase("Usage: broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT")};
+        return base::Error{base::phrase(
+            "Usage: broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT")};
     }
-    auto payload = readPayload(arguments, options);
+    auto payload = options->payload.encode(arguments.takeRestOfLine());
     if (!payload) {
         return base::Error{payload.error()};
     }
     BroadcastCommand broadcast;
     broadcast.payload = *std::move(payload);
-    broadcast.contentType = options.contentType();
-    broadcast.envelope = options.envelope;
+    broadcast.contentType = options->contentType();
+    broadcast.envelope = options->envelope;
     return toConsoleLine(std::move(broadcast));
 }
 
@@ -390,17 +365,18 @@ const std::vector<CommandSpec>& commandSpecs() {
                       "TCP only, and join becomes a cluster member."),
          parseMode},
         {"leave", "leave", base::phrase("Leave the cluster gracefully."), parseLeave},
-        {"send", "send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT",
+        {"send", "send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT",
          base::phrase(
-             "Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the "
+             "Send TEXT unchanged over TCP, or over UDP with --udp. --envelope adds the "
              "sender, "
              "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
              "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes "
              "a quote "
-             "or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte "
-             "before it."),
+             "or a backslash. F is text, hex, json, msgpack, protobuf or gob, and the last "
+             "three are written as JSON. --type-byte puts a byte before the payload, and --sample "
+             "takes the format and the types from a received payload."),
          parseSend, true},
-        {"broadcast", "broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT",
+        {"broadcast", "broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT",
          base::phrase("Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also "
                       "retransmit it."),
          parseBroadcast},
@@ -519,8 +495,8 @@ std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidat
 
 std::vector<std::string> commandOptions(std::string_view command) {
     static const std::map<std::string_view, std::vector<std::string>> kOptions{
-        {"send", {"--best-effort", "--envelope", "--hex", "--msgpack", "--type-byte"}},
-        {"broadcast", {"--envelope", "--hex", "--msgpack", "--type-byte"}},
+        {"send", {"--envelope", "--format", "--sample", "--type-byte", "--udp"}},
+        {"broadcast", {"--envelope", "--format", "--sample", "--type-byte"}},
         {"event", {"--coalesce"}},
         {"query", {"--node", "--tag", "--timeout"}},
         {"acknowledge", {"--undo"}},

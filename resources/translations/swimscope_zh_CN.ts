@@ -1858,14 +1858,6 @@
             <translation>模式无效：应为 observe、observe-tcp 或 join</translation>
         </message>
         <message>
-            <source>Usage: send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT</source>
-            <translation>用法：send [--best-effort] [--envelope] [--hex|--msgpack] [--type-byte N] NODE TEXT</translation>
-        </message>
-        <message>
-            <source>Usage: broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT</source>
-            <translation>用法：broadcast [--envelope] [--hex|--msgpack] [--type-byte N] TEXT</translation>
-        </message>
-        <message>
             <source>Usage: event [--coalesce] NAME [PAYLOAD]</source>
             <translation>用法：event [--coalesce] NAME [PAYLOAD]</translation>
         </message>
@@ -7896,10 +7888,6 @@
             <translation>类型字节无效：应为 0 到 255 的数字</translation>
         </message>
         <message>
-            <source>Cannot combine --hex and --msgpack</source>
-            <translation>无法同时使用 --hex 和 --msgpack</translation>
-        </message>
-        <message>
             <source>{0} (guess)</source>
             <translation>{0}（推测）</translation>
         </message>
@@ -8632,10 +8620,6 @@
             <translation>正常离开集群。</translation>
         </message>
         <message>
-            <source>Send TEXT unchanged over TCP, or over UDP with --best-effort. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. --msgpack converts TEXT from JSON, and --type-byte puts a byte before it.</source>
-            <translation>通过 TCP 原样发送 TEXT；指定 --best-effort 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。--msgpack 将 TEXT 从 JSON 转换为 msgpack，--type-byte 在其前面添加一个字节。</translation>
-        </message>
-        <message>
             <source>Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.</source>
             <translation>通过 Gossip 原样广播 TEXT。指定 --envelope 时，Swimscope 节点还会重传该消息。</translation>
         </message>
@@ -9258,6 +9242,126 @@
         <message>
             <source>Member views: no peer to poll</source>
             <translation>成员视图：没有可轮询的对端</translation>
+        </message>
+        <message>
+            <source>a type that the sample contains</source>
+            <translation>样本中出现过的类型</translation>
+        </message>
+        <message>
+            <source>true or false</source>
+            <translation>true 或 false</translation>
+        </message>
+        <message>
+            <source>a number that fits {0}</source>
+            <translation>{0} 范围内的数</translation>
+        </message>
+        <message>
+            <source>an array of length {0}</source>
+            <translation>长度为 {0} 的数组</translation>
+        </message>
+        <message>
+            <source>a string, or an object with &quot;hex&quot;</source>
+            <translation>字符串，或含有 &quot;hex&quot; 的对象</translation>
+        </message>
+        <message>
+            <source>an array</source>
+            <translation>数组</translation>
+        </message>
+        <message>
+            <source>an object</source>
+            <translation>对象</translation>
+        </message>
+        <message>
+            <source>Invalid key &quot;{0}&quot;: expected a field of the sample</source>
+            <translation>键“{0}”无效：应为样本中的字段</translation>
+        </message>
+        <message>
+            <source>an object, or an array of pairs</source>
+            <translation>对象，或键值对数组</translation>
+        </message>
+        <message>
+            <source>Cannot encode gob without the types of a received message (CLI: --sample)</source>
+            <translation>缺少已接收消息中的类型，无法编码 gob</translation>
+        </message>
+        <message>
+            <source>Invalid value of &quot;{0}&quot;: expected {1}</source>
+            <translation>“{0}”的值无效：应为{1}</translation>
+        </message>
+        <message>
+            <source>gob without type definitions (guess)</source>
+            <translation>缺少类型定义的 gob（推测）</translation>
+        </message>
+        <message>
+            <source>Invalid format: expected text, hex, json, msgpack, protobuf or gob</source>
+            <translation>格式无效：应为 text、hex、json、msgpack、protobuf 或 gob</translation>
+        </message>
+        <message>
+            <source>Invalid sample: expected a JSON, msgpack, protobuf or gob payload in hex</source>
+            <translation>样本无效：应为十六进制表示的 JSON、msgpack、protobuf 或 gob 载荷</translation>
+        </message>
+        <message>
+            <source>an integer, a string or an object, or a key such as &quot;1:double&quot;</source>
+            <translation>整数、字符串或对象，或改用 &quot;1:double&quot; 这样的键</translation>
+        </message>
+        <message>
+            <source>an integer</source>
+            <translation>整数</translation>
+        </message>
+        <message>
+            <source>pairs of hex digits</source>
+            <translation>成对的十六进制数字</translation>
+        </message>
+        <message>
+            <source>Invalid type in &quot;{0}&quot;: expected double, float, fixed64, fixed32, sint, bytes, packed or delimited</source>
+            <translation>“{0}”中的类型无效：应为 double、float、fixed64、fixed32、sint、bytes、packed 或 delimited</translation>
+        </message>
+        <message>
+            <source>Invalid protobuf message: expected an object</source>
+            <translation>protobuf 消息无效：应为对象</translation>
+        </message>
+        <message>
+            <source>Invalid key &quot;{0}&quot;: expected a field number</source>
+            <translation>键“{0}”无效：应为字段编号</translation>
+        </message>
+        <message>
+            <source>Cannot send: this state of {0} is read-only.</source>
+            <translation>无法发送：{0} 的这类状态是只读的。</translation>
+        </message>
+        <message>
+            <source>matchers with a known type, a name and printable text</source>
+            <translation>类型已知、有名称且文本可打印的匹配器</translation>
+        </message>
+        <message>
+            <source>a valid regular expression without flags or extensions</source>
+            <translation>不含标志或扩展语法的有效正则表达式</translation>
+        </message>
+        <message>
+            <source>a matcher that does not match the empty string</source>
+            <translation>至少一个不匹配空字符串的匹配器</translation>
+        </message>
+        <message>
+            <source>an ID and an update time</source>
+            <translation>ID 和更新时间</translation>
+        </message>
+        <message>
+            <source>a start time, and an end time that does not precede it</source>
+            <translation>开始时间，以及不早于它的结束时间</translation>
+        </message>
+        <message>
+            <source>Invalid silence: expected {0}</source>
+            <translation>静默无效：应包含{0}</translation>
+        </message>
+        <message>
+            <source>Usage: send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT</source>
+            <translation>用法：send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT</translation>
+        </message>
+        <message>
+            <source>Usage: broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT</source>
+            <translation>用法：broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT</translation>
+        </message>
+        <message>
+            <source>Send TEXT unchanged over TCP, or over UDP with --udp. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. F is text, hex, json, msgpack, protobuf or gob, and the last three are written as JSON. --type-byte puts a byte before the payload, and --sample takes the format and the types from a received payload.</source>
+            <translation>通过 TCP 原样发送 TEXT；指定 --udp 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。F 可以是 text、hex、json、msgpack、protobuf 或 gob，后三种以 JSON 书写。--type-byte 在载荷前添加一个字节，--sample 从已接收的载荷中获取格式和类型。</translation>
         </message>
     </context>
     <context>
@@ -12383,8 +12487,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1 B，用信封封装</translation>
         </message>
         <message>
-            <source>%1 B, sent exactly as entered</source>
-            <translation>%1 B，按输入原样发送</translation>
+            <source>%1 B</source>
+            <translation>%1 B</translation>
         </message>
     </context>
     <context>
@@ -12413,10 +12517,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>A byte from 0 to 255 that precedes the payload</source>
             <translation>位于载荷之前的一个字节，取值 0 到 255</translation>
-        </message>
-        <message>
-            <source>Send as msgpack</source>
-            <translation>以 msgpack 发送</translation>
         </message>
         <message>
             <source>Remove</source>
@@ -12477,6 +12577,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cannot read %1: %2</source>
             <translation>无法读取 %1：%2</translation>
+        </message>
+        <message>
+            <source>Encoding</source>
+            <translation>编码</translation>
+        </message>
+        <message>
+            <source>Send as %1</source>
+            <translation>以 %1 发送</translation>
         </message>
     </context>
     <context>
@@ -12812,10 +12920,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>消息详情</translation>
         </message>
         <message>
-            <source>Edit as new</source>
-            <translation>编辑为新消息</translation>
-        </message>
-        <message>
             <source>The source address does not identify one node</source>
             <translation>无法根据源地址确定唯一的节点</translation>
         </message>
@@ -12898,6 +13002,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Send to %1 more over TCP</source>
             <translation>通过 TCP 发往其余 %1 个节点</translation>
+        </message>
+        <message>
+            <source>Edit and send</source>
+            <translation>编辑并发送</translation>
         </message>
     </context>
     <context>

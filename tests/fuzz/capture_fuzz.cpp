@@ -1,4 +1,5 @@
 #include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload_source.h"
 #include "engine/capture/dissector.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/packet_description.h"
@@ -33,6 +34,11 @@ void decodeAsPayload(base::BytesView bytes) {
     const app_protocols::DecodedPayload payload = app_protocols::decodePayload(bytes);
     if (payload.isStructured()) {
         require(json::parse(json::write(payload.value), /*maxDepth=*/2048).has_value());
+    }
+    const app_protocols::PayloadSource source = app_protocols::toReadableSource(bytes);
+    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    if (source.syntax == app_protocols::PayloadSource::Syntax::Protobuf) {
+        require(base::equal(encoded.bytes, bytes));
     }
     require(app_protocols::previewPayload(bytes, 80).english().find('\n') == std::string::npos);
 }

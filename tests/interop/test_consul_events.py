@@ -41,6 +41,6 @@ class ConsulEventsTest(Case):
 
     def test_messages_are_refused(self):
         _, local = self.join_consul()
-        for line in ("send server hello", "send --best-effort server hello", "broadcast hello",
+        for line in ("send server hello", "send --udp server hello", "broadcast hello",
                      "broadcast --envelope hello"):
             self.assertFalse(local.try_command(line)["ok"], line)

@@ -42,7 +42,7 @@ class GenerationsTest(Case):
         if isinstance(source, GoPeer):
             transport = "reliable" if transport == "reliable" else "best"
             return source.execute(f"send-{transport} {listener.name} {word.encode().hex()}")
-        option = "" if transport == "reliable" else "--best-effort "
+        option = "" if transport == "reliable" else "--udp "
         return source.execute(f"send {option}{listener.name} {word}")
 
     def exchange_all(self, all_nodes):

@@ -25,7 +25,7 @@ class GoKeysTest(Case):
         peer.execute(f"send-best local {word.encode().hex()}")
         local.wait_text(word, since=since)
         since = peer.mark()
-        local.execute(f"send --best-effort go {word}")
+        local.execute(f"send --udp go {word}")
         peer.wait(lambda e: e["event"] == "message" and word.encode().hex() in e["hex"],
                   f"'{word}'", since=since)
 

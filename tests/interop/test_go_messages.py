@@ -73,9 +73,9 @@ class GoMessagesTest(Case):
     def test_exact_payload(self):
         peer, local = self.pair()
         for line, expected in (("send go hello", b"hello"),
-                               ('send --best-effort go {"a":1}', b'{"a":1}'),
+                               ('send --udp go {"a":1}', b'{"a":1}'),
                                ('send go " padded "', b" padded "),
-                               ("send --hex go 00ff0a", b"\x00\xff\n"),
+                               ("send --format hex go 00ff0a", b"\x00\xff\n"),
                                ("broadcast to-all", b"to-all")):
             since = peer.mark()
             local.execute(line)
@@ -94,7 +94,7 @@ class GoMessagesTest(Case):
 
     @in_default_suite
     def test_sends_udp_messages(self):
-        self.send_all(*self.pair(), "--best-effort ", UDP_SIZES)
+        self.send_all(*self.pair(), "--udp ", UDP_SIZES)
 
     @in_default_suite
     def test_receives_tcp_messages(self):
@@ -109,7 +109,7 @@ class GoMessagesTest(Case):
         peer, local = self.pair(base64.b64encode(os.urandom(16)).decode())
         self.receive_all(peer, local, "best", UDP_SIZES)
         self.receive_all(peer, local, "reliable", TCP_SIZES)
-        self.send_all(peer, local, "--best-effort ", UDP_SIZES)
+        self.send_all(peer, local, "--udp ", UDP_SIZES)
         self.send_all(peer, local, "", TCP_SIZES)
 
     def test_binary_payload(self):
@@ -142,7 +142,7 @@ class GoMessagesTest(Case):
         second = SwimscopeNode("o2", self.network.address(), [first.address])
         wait_converged([first, second], {"o1", "o2"})
         first.execute("send --envelope o2 good morning")
-        second.execute("send --best-effort o1 good evening")
+        second.execute("send --udp o1 good evening")
         _, event = second.wait_text("good morning")
         self.assertEqual(event["author"], "o1")
         first.wait_text("good evening")

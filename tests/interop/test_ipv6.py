@@ -30,7 +30,7 @@ class Ipv6Test(Case):
             local.wait(lambda e: e["event"] == "message" and len(local.text_of(e)) == size,
                        f"{size} bytes", since=since)
         since = peer.mark()
-        local.execute("send --best-effort go via-udp")
+        local.execute("send --udp go via-udp")
         local.execute("send go via-tcp")
         for word in (b"via-udp", b"via-tcp"):
             peer.wait(lambda e: e["event"] == "message" and word.hex() in e["hex"], str(word),

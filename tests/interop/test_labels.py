@@ -20,7 +20,7 @@ class LabelsTest(Case):
             peer.execute(f"sized-{how} local 300")
             local.wait(lambda e: e["event"] == "message" and len(local.text_of(e)) == 300,
                        f"300 bytes ({how})", since=since)
-        for option in ("--best-effort ", ""):
+        for option in ("--udp ", ""):
             since = peer.mark()
             local.execute(f"send {option}go hello-{len(option)}")
             peer.wait(lambda e: e["event"] == "message" and

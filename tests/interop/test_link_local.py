@@ -17,7 +17,7 @@ class LinkLocalTest(Case):
         wait_converged([first, second], {"first", "second"})
         second.execute("send first via-tcp")
         first.wait_text("via-tcp")
-        first.execute("send --best-effort second via-udp")
+        first.execute("send --udp second via-udp")
         second.wait_text("via-udp")
         run = CliRun("status", seed, "--all", home=here)
         self.assertEqual(set(run.member_lists()), {"first", "second"}, run.errors)

@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import pty
+import random
 import select
 import signal
 import subprocess
@@ -32,7 +33,7 @@ class SendTest(Case):
         wait_converged([a, b], {"a", "b"})
         expected = {a: [], b: []}
         for options, payload, recipients in ((["[1,2]"], b"[1,2]", [a]),
-                                             (["--msgpack", "--type-byte", "7", '{"k": 1}'],
+                                             (["--format", "msgpack", "--type-byte", "7", '{"k": 1}'],
                                               b"\x07\x81\xa1k\x01", [a]),
                                              (["--to", "b", "--udp", "x y"], b"x y", [b]),
                                              (["--to", "b", "-"], b"\0\xff\n", [b]),
@@ -55,7 +56,7 @@ class SendTest(Case):
                 ([peer.address, "--key", KEY, "-"], 1, b"empty"),
                 ([agent.address, "x"], 1, b"only user events"),
                 ([peer.address], 2, b"PAYLOAD"),
-                ([peer.address, "--msgpack", "[1,]"], 2, b"line 1, column 4"),
+                ([peer.address, "--format", "msgpack", "[1,]"], 2, b"line 1, column 4"),
                 ([peer.address, "--type-byte", "256", "x"], 2, b"0 to 255"),
                 ([peer.address, "x"], 3, b"key")):
             done = self.run_program("send", *arguments)
@@ -76,6 +77,26 @@ class SendTest(Case):
         report = json.loads(self.run_program("send", self.network.address(), "x", "--json").stdout)
         self.assertFalse(report["ok"])
         self.assertIn("refused", report["error"])
+
+    @in_default_suite
+    def test_go_decodes_every_other_value_of_an_edited_gob_message(self):
+        peer = GoPeer("a", self.network.address())
+        first_seed = int(os.environ.get("SWIMSCOPE_SEED") or random.randrange(1, 1 << 30))
+        print(f"repeat with: SWIMSCOPE_SEED={first_seed}")
+
+        def send(*arguments):
+            done = self.run_program("send", peer.address, "--json", *arguments)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return json.loads(done.stdout)["message"]
+
+        for seed in range(first_seed, first_seed + 15):
+            go = [os.environ["SWIMSCOPE_GOPEER"], "-gob-seed", str(seed)]
+            sample = subprocess.check_output(go, text=True, timeout=TIMEOUT).strip()
+            value = json.loads(send("--format", "hex", sample)["decoded"]["text"])
+            value["Revision"] = 42
+            edited = send("--sample", sample, json.dumps(value))["hex"]
+            peer.wait_event("message", hex=edited)
+            subprocess.run([*go, edited], check=True, timeout=TIMEOUT)
 
     def test_no_arguments_print_the_usage(self):
         self.assertIn(b"Usage:", self.run_program().stdout)

@@ -159,7 +159,7 @@ class SerfTest(Case):
         agent = self.agent("agent", handler="user=cat")
         local = self.local("local", [agent.address])
         wait_converged([agent, local], {"agent", "local"})
-        for line in ("send agent hello", "send --envelope agent hello", "broadcast --hex 0080"):
+        for line in ("send agent hello", "send --envelope agent hello", "broadcast --format hex 0080"):
             refusal = local.try_command(line)
             self.assertFalse(refusal["ok"], line)
             self.assertIn("event NAME", refusal["text"])

@@ -4,7 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "engine/app_protocols/payload_source.h"
 #include "engine/base/redactor.h"
 #include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/subcommands.h"
@@ -238,19 +237,20 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
     app.add_flag("--udp", options.useUdp, "Send a best-effort UDP message instead of using TCP");
-    app.add_flag("--msgpack", options.useMsgpack,
-                 "Parse the payload as JSON and send it as msgpack");
-    const auto setTypeByte = [&options](const std::string& text) {
-        const auto typeByte = app_protocols::parseTypeByte(text);
-        if (!typeByte) {
-            options::reject(typeByte.error());
-        }
-        options.typeByte = *typeByte;
+    const auto addEncodingOption = [&](const char* name, const char* type, const char* help) {
+        const auto set = [&options, name](const std::string& value) {
+            options::rejectIfFailed(options.encoding.set(name, value));
+        };
+        app.add_option_function<std::string>(name, set, help)->type_name(type);
     };
-    app.add_option_function<std::string>(
-           "--type-byte", setTypeByte,
-           "Put this byte, from 0 to 255, before the payload (default: none)")
-        ->type_name("N");
+    addEncodingOption("--format", "FORMAT",
+                      "Encode the payload as text, hex, json, msgpack, protobuf or gob; write the "
+                      "last three as JSON (default: text)");
+    addEncodingOption("--type-byte", "N",
+                      "Put this byte, from 0 to 255, before the payload (default: none)");
+    addEncodingOption("--sample", "HEX",
+                      "Take the format, the type byte and the types from this received payload; "
+                      "required for gob");
     options::GivenSettings given{session::SettingRoute::Send, keys};
     options::addSettingOptions(app, given);
     options::addJson(app, options.json);
@@ -290,15 +290,12 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    using Syntax = app_protocols::PayloadSource::Syntax;
-    app_protocols::EncodedPayload encoded =
-        app_protocols::encodePayload({options.useMsgpack ? Syntax::Msgpack : Syntax::Text,
-                                      std::move(payload), options.typeByte});
-    if (!encoded.error.empty()) {
-        printError(stdio.errors, encoded.error.english());
+    base::Result<base::Bytes> encoded = options.encoding.encode(std::move(payload));
+    if (!encoded) {
+        printError(stdio.errors, encoded.error().phrase().english());
         return options::kExitUsage;
     }
-    return SendProgram(options, std::move(encoded.bytes), stdio).run();
+    return SendProgram(options, *std::move(encoded), stdio).run();
 }
 
 }  // namespace swimscope::cli

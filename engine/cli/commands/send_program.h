@@ -1,10 +1,9 @@
 #pragma once
 
-#include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
+#include "engine/app_protocols/payload_source.h"
 #include "engine/cli/terminal/write_text.h"
 #include "engine/options/parsed.h"
 #include "engine/session/session.h"
@@ -18,11 +17,9 @@ struct SendProgramOptions {
     std::vector<std::string> recipients;
     bool toAll = false;
     bool useUdp = false;
-    /// The bytes to send, or "-" for the standard input.
+    /// The text to encode, or "-" for the standard input.
     std::string payload;
-    /// True if `payload` is JSON that is sent as msgpack.
-    bool useMsgpack = false;
-    std::optional<std::uint8_t> typeByte;
+    app_protocols::PayloadOptions encoding;
     bool json = false;
 };
 

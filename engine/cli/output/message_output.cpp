@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "engine/app_protocols/payload_source.h"
 #include "engine/base/format.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/status_text.h"
@@ -153,6 +155,24 @@ std::string formatMessageEvidence(const events::MessageRecord& message, bool sho
     return text;
 }
 
+/// Adds a binary payload in the form that `send` accepts. Text needs no decoding.
+void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
+    if (message.omitted > 0 || base::isPrintableUtf8(*message.payload)) {
+        return;
+    }
+    // The output cannot mask a key once its bytes are part of a string or a number.
+    const auto source = app_protocols::toJsonSource(*message.payload);
+    if (!source || base::containsKnownKey(base::asText(*message.payload))) {
+        return;
+    }
+    JsonLine decoded;
+    decoded.add("format", app_protocols::syntaxName(source->syntax)).add("text", source->text);
+    if (source->typeByte) {
+        decoded.add("typeByte", std::uint32_t{*source->typeByte});
+    }
+    json.addObject("decoded", decoded);
+}
+
 }  // namespace
 
 JsonLine messageJson(const events::MessageRecord& message, base::WallTime time) {
@@ -165,6 +185,7 @@ JsonLine messageJson(const events::MessageRecord& message, base::WallTime time) 
         .add("origin", message.origin());
     addHeaderFields(json, *message.header);
     json.addBytes(*message.payload).add("bytes", std::uint64_t{message.size()});
+    addDecodedPayload(json, message);
     if (message.omitted > 0) {
         json.add("omitted", std::uint64_t{message.omitted});
     }

@@ -159,8 +159,7 @@ QString MessageDraft::sizeText() const {
     if (limits.bestEffort > 0 && sizeLimit() > 0 && message.delivery != Delivery::Reliable) {
         return tr("%1 of %2 B (packet limit)").arg(size, QLocale().toString(sizeLimit()));
     }
-    return message.envelope ? tr("%1 B, wrapped in an envelope").arg(size)
-                            : tr("%1 B, sent exactly as entered").arg(size);
+    return message.envelope ? tr("%1 B, wrapped in an envelope").arg(size) : tr("%1 B").arg(size);
 }
 
 }  // namespace swimscope::gui

@@ -76,7 +76,7 @@ QWidget* MessageInspector::makeButtons() {
     auto* row = makeWidget<QWidget>(this, QStringLiteral("messageButtons"));
     m_send = makeButton(row, QStringLiteral("replyButton"));
     m_edit = makeButton(row, QStringLiteral("editAsNewButton"));
-    m_edit->setText(tr("Edit as new"));
+    m_edit->setText(tr("Edit and send"));
     QPushButton* packets = makeButton(row, QStringLiteral("showPacketsButton"));
     packets->setText(tr("Show packets"));
     connect(m_send, &QPushButton::clicked, this, &MessageInspector::replyOrResend);

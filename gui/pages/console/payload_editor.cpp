@@ -1,7 +1,7 @@
 #include "gui/pages/console/payload_editor.h"
 
 #include <QAbstractTextDocumentLayout>
-#include <QCheckBox>
+#include <QComboBox>
 #include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
@@ -33,6 +33,13 @@ constexpr int kInlineExtraHeight = 8;
 constexpr int kTypeByteWidth = 56;
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
+
+QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
+    if (syntax == app_protocols::PayloadSource::Syntax::Json) {
+        return QStringLiteral("JSON");
+    }
+    return QString::fromStdString(std::string(app_protocols::syntaxName(syntax)));
+}
 
 }  // namespace
 
@@ -77,16 +84,20 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
     // QIntValidator would let the user type 256 to 999.
     const QRegularExpression byteValue(QStringLiteral("25[0-5]|2[0-4][0-9]|1?[0-9]{0,2}"));
     m_typeByte->setValidator(new QRegularExpressionValidator(byteValue, m_typeByte));
-    m_msgpack = makeWidget<QCheckBox>(m_encodingPane, name + QLatin1String("Msgpack"));
-    m_msgpack->setText(tr("Send as msgpack"));
+    m_encoding = makeWidget<QComboBox>(m_encodingPane, name + QLatin1String("JsonEncoding"));
+    m_encoding->setAccessibleName(tr("Encoding"));
+    for (const auto syntax : {Source::Syntax::Json, Source::Syntax::Msgpack,
+                              Source::Syntax::Protobuf, Source::Syntax::Gob}) {
+        m_encoding->addItem(tr("Send as %1").arg(nameSyntax(syntax)), static_cast<int>(syntax));
+    }
     makeColumnLayout(m_encodingPane,
-                     {makeRowLayout(nullptr, {{label, 1}, m_typeByte}, {.spacing = 8}), m_msgpack},
+                     {makeRowLayout(nullptr, {{label, 1}, m_typeByte}, {.spacing = 8}), m_encoding},
                      {.margins = {8, 3, 3, 3}, .spacing = 2});
     makeRowLayout(pane, {{m_text, 1}, {m_encodingPane, 0, Qt::AlignTop}});
 
     connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::applyEdit);
     connect(m_typeByte, &QLineEdit::textChanged, this, &PayloadEditor::applyEdit);
-    connect(m_msgpack, &QCheckBox::toggled, this, &PayloadEditor::applyEdit);
+    connect(m_encoding, &QComboBox::currentIndexChanged, this, &PayloadEditor::applyEdit);
     return pane;
 }
 
@@ -167,11 +178,11 @@ void PayloadEditor::fitHeightToText() {
 }
 
 QString PayloadEditor::viewName() const {
-    return m_viewButtons[m_view]->text();
+    return m_view == Json ? nameSyntax(m_shown.syntax) : m_viewButtons[m_view]->text();
 }
 
 bool PayloadEditor::hasEncodingOptions() const {
-    return m_view != File && (m_shown.typeByte || m_shown.syntax == Source::Syntax::Msgpack);
+    return m_view != File && m_shown.typeByte;
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
@@ -303,12 +314,12 @@ QString PayloadEditor::checkView(View view) const {
 void PayloadEditor::showSource(const Source& source) {
     const QSignalBlocker textBlocker(m_text);
     const QSignalBlocker typeByteBlocker(m_typeByte);
-    const QSignalBlocker msgpackBlocker(m_msgpack);
+    const QSignalBlocker encodingBlocker(m_encoding);
     m_shown = source;
     m_view = viewOf(source);
     m_text->setPlainText(QString::fromStdString(source.text));
     m_typeByte->setText(source.typeByte ? QString::number(*source.typeByte) : QString());
-    m_msgpack->setChecked(source.syntax == Source::Syntax::Msgpack);
+    m_encoding->setCurrentIndex(std::max(0, m_encoding->findData(static_cast<int>(source.syntax))));
     markError(std::nullopt);
     refresh();
 }
@@ -317,10 +328,9 @@ PayloadEditor::Source PayloadEditor::readSource() const {
     // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
     QString text = m_text->document()->toRawText();
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
-    Source source{
-        .syntax = m_shown.syntax, .text = text.toStdString(), .signedKeys = m_shown.signedKeys};
+    Source source{.syntax = m_shown.syntax, .text = text.toStdString(), .sample = m_shown.sample};
     if (m_view == Json) {
-        source.syntax = m_msgpack->isChecked() ? Source::Syntax::Msgpack : Source::Syntax::Json;
+        source.syntax = static_cast<Source::Syntax>(m_encoding->currentData().toInt());
     }
     if (!m_typeByte->text().isEmpty()) {
         source.typeByte = static_cast<std::uint8_t>(m_typeByte->text().toUInt());
@@ -369,7 +379,7 @@ void PayloadEditor::refresh() {
     m_filePane->setVisible(m_view == File);
     // The hex view includes the type byte in its digits.
     m_encodingPane->setVisible(m_view == Text || m_view == Json);
-    m_msgpack->setVisible(m_view == Json);
+    m_encoding->setVisible(m_view == Json);
     Q_EMIT changed();
 }
 

@@ -5,7 +5,7 @@
 
 #include "engine/app_protocols/payload_source.h"
 
-class QCheckBox;
+class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
@@ -16,8 +16,9 @@ namespace swimscope::gui {
 /// Editor for a payload as text, hex, JSON or a file, with a line for an error.
 ///
 /// The editor stores the bytes, and a view only displays them. The bytes change if the user edits
-/// the text, the type byte or the msgpack option, or selects or removes a file. A view that cannot
-/// represent the bytes is disabled. Invalid input has no bytes, so it disables the other views.
+/// the text, the type byte or the encoding of JSON, or selects or removes a file. A view that
+/// cannot represent the bytes is disabled. Invalid input has no bytes, so it disables the other
+/// views.
 class PayloadEditor : public QFrame {
     Q_OBJECT
 
@@ -28,10 +29,10 @@ public:
     /// Returns the buttons that select the view, which the parent adds to its layout.
     QWidget* viewBar() const { return m_viewBar; }
     /// Makes the editor as high as its text, up to a few lines, and moves the type byte and the
-    /// msgpack option to viewBar().
+    /// encoding to viewBar().
     void useInlineLayout();
     QString viewName() const;
-    /// Returns true if the type byte or the msgpack option changes the entered text.
+    /// Returns true if a type byte precedes the payload.
     bool hasEncodingOptions() const;
     /// Returns true if the payload is printable, in any view.
     bool isText() const { return m_isText; }
@@ -92,7 +93,7 @@ private:
     QPlainTextEdit* m_text;
     QWidget* m_encodingPane;
     QLineEdit* m_typeByte;
-    QCheckBox* m_msgpack;
+    QComboBox* m_encoding;
     QWidget* m_filePane;
     QLabel* m_fileLabel;
     QLabel* m_errorLabel;

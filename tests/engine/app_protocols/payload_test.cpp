@@ -47,7 +47,8 @@ TEST(Payload, DecodesProtobufWithoutASchema) {
     EXPECT_EQ(
         previewHex("0801121e080110241a0c316131366263336663323138220a66726f6e74656e643238"),
         R"-({"1":1,"2":{"1":1,"2":36,"3":"1a16bc3fc218","4":"frontend28"}} · protobuf (guess))-");
-    EXPECT_EQ(previewHex("0801 0802 1202ffff"), R"-({"1":[1,2],"2":"0xffff"} · protobuf (guess))-");
+    EXPECT_EQ(previewHex("0801 0802 1202ffff"),
+              R"-({"1":[1,2],"2:bytes":"ffff"} · protobuf (guess))-");
 }
 
 TEST(Payload, WholeFloatDiffersFromInteger) {

@@ -68,15 +68,17 @@ TEST(Console, SendIsReliableByDefault) {
     EXPECT_TRUE(send.reliable);
     EXPECT_FALSE(send.envelope);
     EXPECT_EQ(send.contentType, "text/plain");
-    const SendCommand quick = parseAs<SendCommand>("send --best-effort --envelope n1 x");
+    const SendCommand quick = parseAs<SendCommand>("send --udp --envelope n1 x");
     EXPECT_FALSE(quick.reliable);
     EXPECT_TRUE(quick.envelope);
-    EXPECT_EQ(parseAs<SendCommand>("send --hex n1 00 ff").payload, (base::Bytes{0, 0xff}));
-    EXPECT_EQ(text(parseAs<SendCommand>(R"(send --type-byte 1 --msgpack n1 {"k": "x y"})").payload),
-              "\x01\x81\xa1k\xa3x y");
+    EXPECT_EQ(parseAs<SendCommand>("send --format hex n1 00 ff").payload, (base::Bytes{0, 0xff}));
+    EXPECT_EQ(
+        text(
+            parseAs<SendCommand>(R"(send --type-byte 1 --format msgpack n1 {"k": "x y"})").payload),
+        "\x01\x81\xa1k\xa3x y");
     EXPECT_FALSE(parseConsoleLine("send --type-byte 256 n1 x"));
     EXPECT_FALSE(parseConsoleLine("broadcast --type-byte"));
-    EXPECT_FALSE(parseConsoleLine("broadcast --hex --msgpack 10"));
+    EXPECT_FALSE(parseConsoleLine("broadcast --format xml 10"));
     EXPECT_EQ(text(parseAs<BroadcastCommand>("broadcast --envelope hi all").payload), "hi all");
     EXPECT_EQ(text(parseAs<SendCommand>("send n1 --envelope").payload), "--envelope");
 }
@@ -151,7 +153,7 @@ TEST(Console, ParsesPollingCommands) {
 TEST(Console, RejectsInvalidLineWithUsage) {
     for (const char* bad : {"", "   ", "frob", "join", "send n", "send", "broadcast", "event",
                             "ping", "ping a b c", "tag", "tag a", "tag =b", "members x", "leave x",
-                            "health x", "send --hex n zz", "acknowledge"}) {
+                            "health x", "send --format hex n zz", "acknowledge"}) {
         const auto result = parseConsoleLine(bad);
         ASSERT_FALSE(result) << bad;
         EXPECT_FALSE(result.error().empty());
@@ -196,7 +198,7 @@ TEST(Console, CompletesCommandsOptionsAndNodes) {
     EXPECT_EQ(completeConsoleLine("me", nodes).candidates, (Candidates{"members", "meta"}));
     EXPECT_EQ(completeConsoleLine("ping we", nodes).candidates, (Candidates{"web-1", "web-2"}));
     EXPECT_EQ(completeConsoleLine("ping we", nodes).from, 5u);
-    EXPECT_EQ(completeConsoleLine("send --b", nodes).candidates, (Candidates{"--best-effort"}));
+    EXPECT_EQ(completeConsoleLine("send --u", nodes).candidates, (Candidates{"--udp"}));
     EXPECT_EQ(completeConsoleLine("send d", nodes).candidates, (Candidates{"db"}));
     EXPECT_EQ(completeConsoleLine("keys a", nodes).candidates, (Candidates{"add"}));
     EXPECT_TRUE(completeConsoleLine("members ", nodes).candidates.empty());

@@ -278,7 +278,12 @@ func main() {
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
+	gobSeed := flag.Int64("gob-seed", 0, "print the gob record with this seed, or check the argument against it")
 	flag.Parse()
+	if *gobSeed != 0 {
+		checkGob(*gobSeed, flag.Arg(0))
+		return
+	}
 
 	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
 	// Twenty transmissions reach every node of a small cluster.

@@ -134,7 +134,7 @@ private Q_SLOTS:
     void indicatesHiddenOptions() {
         m_composer->setMessage({{"db-1"}, "\x01\x91\x01"});
         QCOMPARE(m_composer->findChild<QPushButton*>("payloadOptionsButton")->text(),
-                 "JSON with options");
+                 "msgpack with options");
     }
 
     void focusesTheFirstRequiredField() {
@@ -265,7 +265,7 @@ private Q_SLOTS:
                  QStringLiteral("error"));
         delivery().setCurrentText("Reliable (TCP)");
         QCOMPARE(m_composer->validationError(), QString());
-        QVERIFY(text("sizeMeter").contains("sent exactly as entered"));
+        QVERIFY(text("sizeMeter").endsWith(" B"));
     }
 
     void broadcastsUserEventInSerfCluster() {
@@ -485,7 +485,7 @@ private Q_SLOTS:
         lock("Observe mode is read-only.", SendLock::Remedy::Join);
         m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
-        QCOMPARE(text("sizeMeter"), QStringLiteral("5 B, sent exactly as entered"));
+        QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));
         QCOMPARE(text("composerNote"), QStringLiteral("Observe mode is read-only."));
         QCOMPARE(tone("sizeMeter"), QStringLiteral("secondary"));
         QCOMPARE(tone("composerNote"), QStringLiteral("secondary"));

@@ -1,8 +1,8 @@
 #include "gui/pages/console/payload_editor.h"
 
 #include <QApplication>
-#include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
@@ -147,7 +147,7 @@ private Q_SLOTS:
     void composesMsgpackWithATypeByte() {
         QTest::keyClicks(m_editor->findChild<QLineEdit*>("testTypeByte"), "256");
         button(Json).click();
-        m_editor->findChild<QCheckBox*>("testMsgpack")->click();
+        m_editor->findChild<QComboBox*>("testJsonEncoding")->setCurrentText("Send as msgpack");
         QTest::keyClicks(&m_editor->textEdit(), "[ 1");
         QVERIFY(m_editor->inputError().contains("line 1, column 4"));
         QVERIFY(!m_editor->payload() && !button(Hex).isEnabled());
@@ -156,6 +156,24 @@ private Q_SLOTS:
         QCOMPARE(text(), "19 91 01");
         button(Json).click();
         QCOMPARE(text(), "[ 1 ]");
+    }
+
+    void editsProtobufAndGobWithoutHex() {
+        m_editor->setPayload(QByteArray::fromHex("0a03412d3711000000000000f83f"));
+        QCOMPARE(text(), R"({"1":"A-7","2:double":1.5})");
+        QCOMPARE(m_editor->viewName(), "protobuf");
+        m_editor->textEdit().setPlainText(text().replace("1.5", "2.5"));
+        QCOMPARE(bytes().toHex(), "0a03412d37110000000000000440");
+
+        const QByteArray types =
+            "1fff8103010105506f696e7401ff8200010201015801040001015901040000"
+            "00";
+        m_editor->setPayload(QByteArray::fromHex(types + "07ff82012c014200"));
+        QCOMPARE(text(), R"({"X":22,"Y":33})");
+        m_editor->textEdit().setPlainText(R"({"X":0,"Y":"33"})");
+        QVERIFY(!m_editor->payload() && m_editor->inputError().contains("\"Y\""));
+        m_editor->textEdit().setPlainText(R"({"X":0,"Y":-1})");
+        QCOMPARE(bytes().toHex(), types + "05ff82020100");
     }
 
     void keepsInvalidJsonAsText() {

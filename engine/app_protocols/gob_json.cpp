@@ -1,0 +1,665 @@
+#include "engine/app_protocols/gob_json.h"
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/app_protocols/json_scalars.h"
+#include "engine/app_protocols/limits.h"
+
+// The documentation of the package encoding/gob specifies the format.
+namespace swimscope::app_protocols {
+
+namespace {
+
+using GobTypeId = std::int64_t;
+
+constexpr GobTypeId kFirstGobUserType = 64;
+constexpr int kMaxGobDepth = 64;
+/// One byte can stand for a struct with many omitted fields. These limit the result in bytes.
+constexpr std::size_t kMaxGobExpansion = 4096;
+constexpr std::size_t kMaxGobResult = 64u << 20;
+
+/// The first eight are the predefined type IDs, from 1.
+enum class GobKind : std::uint8_t {
+    Bool = 1,
+    Int,
+    Uint,
+    Float,
+    Bytes,
+    String,
+    Complex,
+    Interface,
+    Array,
+    Slice,
+    Struct,
+    Map,
+    Custom,
+};
+
+struct GobType {
+    GobKind kind = GobKind::Custom;
+    GobTypeId element = 0;
+    GobTypeId key = 0;
+    std::int64_t length = 0;
+    std::vector<std::pair<std::string, GobTypeId>> fields{};
+};
+
+/// What a stream defines.
+struct GobSchema {
+    GobSchema() {
+        for (int id = 1; id <= static_cast<int>(GobKind::Interface); ++id) {
+            types[id].kind = static_cast<GobKind>(id);
+        }
+    }
+    const GobType* find(GobTypeId id) const {
+        const auto found = types.find(id);
+        return found == types.end() ? nullptr : &found->second;
+    }
+    bool hasKind(GobTypeId id, GobKind kind) const { return find(id) && find(id)->kind == kind; }
+
+    std::map<GobTypeId, GobType> types;
+    /// The encoded definitions with their IDs, in the order of the stream.
+    std::vector<base::BytesView> definitions;
+    /// The concrete types of interfaces by their registered names.
+    std::map<std::string, GobTypeId> registeredTypes;
+    std::vector<GobTypeId> valueTypes;
+};
+
+std::uint64_t reverseGobBytes(std::uint64_t bits) {
+    std::uint64_t reversed = 0;
+    for (int shift = 0; shift < 64; shift += 8) {
+        reversed = reversed << 8 | (bits >> shift & 0xff);
+    }
+    return reversed;
+}
+
+json::Value makeGobHex(base::BytesView bytes) {
+    json::Value value{json::Type::Object};
+    value.add("hex", json::makeString(base::toHex(bytes)));
+    return value;
+}
+
+json::Value makeGobPair(json::Value first, json::Value second) {
+    json::Value pair{json::Type::Array};
+    pair.add({}, std::move(first));
+    pair.add({}, std::move(second));
+    return pair;
+}
+
+json::Value makeGobZero(GobKind kind) {
+    switch (kind) {
+        case GobKind::Bool:
+            return json::makeBool(false);
+        case GobKind::Int:
+        case GobKind::Uint:
+            return json::makeNumber("0");
+        case GobKind::Float:
+            return makeFloatValue(0.0);
+        case GobKind::Complex:
+            return makeGobPair(makeFloatValue(0.0), makeFloatValue(0.0));
+        case GobKind::Bytes:
+        case GobKind::String:
+            return json::makeString("");
+        case GobKind::Slice:
+            return {json::Type::Array};
+        default:
+            return {};
+    }
+}
+
+/// Reads one stream. After a failure, every read returns zero, which ends all loops.
+class GobReader {
+public:
+    explicit GobReader(base::BytesView bytes)
+        : m_rest(bytes),
+          m_messageEnd(bytes.size()),
+          m_budget(std::min(kMaxGobResult, bytes.size() * kMaxGobExpansion)) {}
+
+    std::optional<json::Value> readStream() {
+        json::Value values{json::Type::Array};
+        while (!m_rest.empty()) {
+            const GobTypeId id = readTypeSequence(/*startsWithLength=*/true);
+            m_schema.valueTypes.push_back(id);
+            values.add({}, readOuterValue(id, 0));
+            check(m_rest.size() == m_messageEnd);
+        }
+        if (m_hasFailed || m_schema.definitions.empty()) {
+            return std::nullopt;
+        }
+        return values.children.size() == 1 ? std::move(values.children.front()) : std::move(values);
+    }
+
+    bool readValueWithoutTypes() {
+        const std::size_t length = readCount();
+        const bool isOneMessage = length == m_rest.size();
+        const bool hasUserType = readInt() >= kFirstGobUserType;
+        const bool endsLikeAStruct = m_rest.size() > 1 && m_rest.back() == 0;
+        return isOneMessage && hasUserType && endsLikeAStruct;
+    }
+
+    const GobSchema& schema() const { return m_schema; }
+
+private:
+    bool check(bool condition) {
+        if (!condition) {
+            m_hasFailed = true;
+            m_rest = {};
+        }
+        return !m_hasFailed;
+    }
+
+    bool charge(std::size_t bytes) {
+        const bool fits = bytes <= m_budget;
+        m_budget -= std::min(bytes, m_budget);
+        return check(fits);
+    }
+
+    base::BytesView take(std::uint64_t count) {
+        if (!check(count <= m_rest.size())) {
+            return {};
+        }
+        const base::BytesView taken = m_rest.first(static_cast<std::size_t>(count));
+        m_rest = m_rest.subspan(taken.size());
+        return taken;
+    }
+
+    std::uint64_t readUint() {
+        const base::BytesView first = take(1);
+        if (first.empty()) {
+            return 0;
+        }
+        if (first[0] < 0x80) {
+            return first[0];
+        }
+        // The byte is the negated number of big-endian bytes.
+        check(first[0] >= 0xf8);
+        std::uint64_t number = 0;
+        for (const std::uint8_t byte : take(0x100u - first[0])) {
+            number = number << 8 | byte;
+        }
+        return number;
+    }
+
+    std::int64_t readInt() {
+        const std::uint64_t bits = readUint();
+        return static_cast<std::int64_t>((bits & 1) != 0 ? ~(bits >> 1) : bits >> 1);
+    }
+
+    json::Value readFloat() {
+        return makeFloatValue(std::bit_cast<double>(reverseGobBytes(readUint())));
+    }
+
+    /// Reads a number of bytes or elements. Each element takes at least one byte.
+    std::size_t readCount() {
+        const std::uint64_t count = readUint();
+        return check(count <= m_rest.size()) ? static_cast<std::size_t>(count) : 0;
+    }
+
+    std::string readName() { return std::string(base::asText(take(readCount()))); }
+
+    /// Calls `readField` with the index of each field that is present.
+    void readFields(std::size_t fieldCount, const auto& readField) {
+        std::size_t next = 0;
+        for (std::uint64_t delta = readUint(); delta != 0; delta = readUint()) {
+            if (check(delta <= fieldCount - next)) {
+                next += static_cast<std::size_t>(delta);
+                readField(next - 1);
+            }
+        }
+    }
+
+    /// Reads a CommonType or a fieldType.
+    std::pair<std::string, GobTypeId> readNameAndId() {
+        std::pair<std::string, GobTypeId> result;
+        readFields(2, [&](std::size_t field) {
+            if (field == 0) {
+                result.first = readName();
+            } else {
+                result.second = readInt();
+            }
+        });
+        return result;
+    }
+
+    void readTypeProperty(GobType& type, std::size_t field) {
+        if (field == 0) {
+            readNameAndId();
+        } else if (type.kind == GobKind::Struct) {
+            std::set<std::string> names;
+            for (std::size_t count = readCount(); count > 0 && !m_hasFailed; --count) {
+                type.fields.push_back(readNameAndId());
+                const std::string& name = type.fields.back().first;
+                check(base::isPrintableUtf8(base::asBytes(name)) && names.insert(name).second);
+            }
+        } else if (type.kind == GobKind::Map && field == 1) {
+            type.key = readInt();
+        } else if (type.kind == GobKind::Array && field == 2) {
+            type.length = readInt();
+        } else {
+            type.element = readInt();
+        }
+    }
+
+    GobType readWireType() {
+        // The alternatives of a wireType, each with the number of its fields.
+        static constexpr std::pair<GobKind, std::size_t> kAlternatives[] = {
+            {GobKind::Array, 3},  {GobKind::Slice, 2},  {GobKind::Struct, 2}, {GobKind::Map, 3},
+            {GobKind::Custom, 1}, {GobKind::Custom, 1}, {GobKind::Custom, 1}};
+        GobType type;
+        int count = 0;
+        readFields(std::size(kAlternatives), [&](std::size_t alternative) {
+            ++count;
+            type.kind = kAlternatives[alternative].first;
+            readFields(kAlternatives[alternative].second,
+                       [&](std::size_t field) { readTypeProperty(type, field); });
+        });
+        check(count == 1);
+        return type;
+    }
+
+    /// A definition inside an interface ends the current message, and the value continues in the
+    /// next one. Inside another interface, the length is part of that interface's data instead.
+    void readMessageLength() {
+        const bool startsMessage = m_rest.size() == m_messageEnd;
+        const std::size_t length = readCount();
+        if (startsMessage) {
+            m_messageEnd = m_rest.size() - length;
+        }
+    }
+
+    /// Reads type definitions up to the type ID of a value, and returns that ID.
+    GobTypeId readTypeSequence(bool startsWithLength) {
+        if (startsWithLength) {
+            readMessageLength();
+        }
+        for (;;) {
+            const base::BytesView start = m_rest;
+            const GobTypeId id = readInt();
+            if (id >= 0 || !check(id <= -kFirstGobUserType && id > INT32_MIN)) {
+                return id;
+            }
+            check(m_schema.types.emplace(-id, readWireType()).second);
+            m_schema.definitions.push_back(start.first(start.size() - m_rest.size()));
+            readMessageLength();
+        }
+    }
+
+    /// Reads a value of a stream or an interface, which gob wraps in a struct unless it is one.
+    json::Value readOuterValue(GobTypeId id, int depth) {
+        if (!m_schema.hasKind(id, GobKind::Struct)) {
+            check(readUint() == 0);
+        }
+        return readValue(id, depth);
+    }
+
+    json::Value readValue(GobTypeId id, int depth) {
+        const GobType* type = m_schema.find(id);
+        if (!check(type != nullptr && depth <= kMaxGobDepth) || !charge(sizeof(json::Value))) {
+            return {};
+        }
+        switch (type->kind) {
+            case GobKind::Bool:
+                return json::makeBool(readUint() != 0);
+            case GobKind::Int:
+                return json::makeNumber(std::to_string(readInt()));
+            case GobKind::Uint:
+                return json::makeNumber(std::to_string(readUint()));
+            case GobKind::Float:
+                return readFloat();
+            case GobKind::Complex: {
+                json::Value real = readFloat();
+                return makeGobPair(std::move(real), readFloat());
+            }
+            case GobKind::Bytes:
+            case GobKind::String: {
+                const base::BytesView bytes = take(readCount());
+                return base::isPrintableUtf8(bytes) ? json::makeString(base::asText(bytes))
+                                                    : makeGobHex(bytes);
+            }
+            case GobKind::Interface:
+                return readInterface(depth);
+            case GobKind::Array:
+            case GobKind::Slice:
+                return readElements(*type, depth);
+            case GobKind::Struct:
+                return readStruct(*type, depth);
+            case GobKind::Map:
+                return readMap(*type, depth);
+            case GobKind::Custom:
+                break;
+        }
+        return makeGobHex(take(readCount()));
+    }
+
+    json::Value readInterface(int depth) {
+        const std::string name = readName();
+        if (name.empty() || !check(base::isPrintableUtf8(base::asBytes(name)))) {
+            return {};
+        }
+        const GobTypeId id = readTypeSequence(/*startsWithLength=*/false);
+        check(m_schema.registeredTypes.emplace(name, id).first->second == id);
+        // This length serves only to skip the value.
+        readUint();
+        json::Value value{json::Type::Object};
+        value.add("type", json::makeString(name));
+        value.add("value", readOuterValue(id, depth + 1));
+        return value;
+    }
+
+    json::Value readElements(const GobType& type, int depth) {
+        std::size_t count = readCount();
+        check(type.kind == GobKind::Slice || std::cmp_equal(count, type.length));
+        json::Value array{json::Type::Array};
+        for (; count > 0 && !m_hasFailed; --count) {
+            array.add({}, readValue(type.element, depth + 1));
+        }
+        return array;
+    }
+
+    json::Value readStruct(const GobType& type, int depth) {
+        json::Value object{json::Type::Object};
+        for (const auto& [name, id] : type.fields) {
+            // A custom encoding of a pointer can have an ID without a definition until it is sent.
+            const GobType* field = m_schema.find(id);
+            if (!charge(sizeof(json::Value) + name.size())) {
+                return {};
+            }
+            object.add(name, makeGobZero(field ? field->kind : GobKind::Custom));
+        }
+        readFields(type.fields.size(), [&](std::size_t field) {
+            object.children[field] = readValue(type.fields[field].second, depth + 1);
+            object.children[field].key = type.fields[field].first;
+        });
+        return object;
+    }
+
+    json::Value readMap(const GobType& type, int depth) {
+        json::Value pairs{json::Type::Array};
+        bool hasTextKeys = m_schema.hasKind(type.key, GobKind::String);
+        for (std::size_t count = readCount(); count > 0 && !m_hasFailed; --count) {
+            json::Value key = readValue(type.key, depth + 1);
+            if (key.type != json::Type::String) {
+                hasTextKeys = false;
+            }
+            pairs.add({}, makeGobPair(std::move(key), readValue(type.element, depth + 1)));
+        }
+        if (!hasTextKeys) {
+            return pairs;
+        }
+        json::Value object{json::Type::Object};
+        for (json::Value& pair : pairs.children) {
+            object.add(pair.children[0].text, std::move(pair.children[1]));
+        }
+        return object;
+    }
+
+    base::BytesView m_rest;
+    /// The size of m_rest at the end of the current message.
+    std::size_t m_messageEnd;
+    std::size_t m_budget;
+    bool m_hasFailed = false;
+    GobSchema m_schema;
+};
+
+void appendGobUint(base::Bytes& out, std::uint64_t number) {
+    if (number < 0x80) {
+        out.push_back(static_cast<std::uint8_t>(number));
+        return;
+    }
+    const int size = (static_cast<int>(std::bit_width(number)) + 7) / 8;
+    out.push_back(static_cast<std::uint8_t>(-size));
+    for (int shift = 8 * (size - 1); shift >= 0; shift -= 8) {
+        out.push_back(static_cast<std::uint8_t>(number >> shift));
+    }
+}
+
+void appendGobInt(base::Bytes& out, std::int64_t number) {
+    const std::uint64_t doubled = static_cast<std::uint64_t>(number) << 1;
+    appendGobUint(out, number < 0 ? ~doubled : doubled);
+}
+
+void appendGobBytes(base::Bytes& out, base::BytesView bytes) {
+    appendGobUint(out, bytes.size());
+    out.insert(out.end(), bytes.begin(), bytes.end());
+}
+
+/// Writes values with the types of one schema. `field` names the enclosing field for an error.
+class GobWriter {
+public:
+    explicit GobWriter(const GobSchema& schema) : m_schema(schema) {}
+
+    base::Status writeOuterValue(base::Bytes& out, GobTypeId id, const json::Value& value,
+                                 std::string_view field) const {
+        if (!m_schema.hasKind(id, GobKind::Struct)) {
+            appendGobUint(out, 0);
+        }
+        return write(out, id, value, field);
+    }
+
+private:
+    base::Status write(base::Bytes& out, GobTypeId id, const json::Value& value,
+                       std::string_view field) const {
+        const GobType* type = m_schema.find(id);
+        if (type == nullptr) {
+            return makeValueError(field, base::phrase("a type that the sample contains"));
+        }
+        switch (type->kind) {
+            case GobKind::Bool:
+                if (value.type != json::Type::Bool) {
+                    return makeValueError(field, base::phrase("true or false"));
+                }
+                appendGobUint(out, value.text == "true" ? 1 : 0);
+                return {};
+            case GobKind::Int:
+                if (const auto number = value.toInteger()) {
+                    appendGobInt(out, *number);
+                    return {};
+                }
+                return makeValueError(
+                    field, base::phrase("a number that fits {0}", base::verbatim("int64")));
+            case GobKind::Uint:
+                if (const auto number = readUnsignedValue(value)) {
+                    appendGobUint(out, *number);
+                    return {};
+                }
+                return makeValueError(
+                    field, base::phrase("a number that fits {0}", base::verbatim("uint64")));
+            case GobKind::Float:
+                return writeFloat(out, value, field);
+            case GobKind::Complex:
+                if (!isPair(value)) {
+                    return makeValueError(field, base::phrase("an array of length {0}", 2));
+                }
+                if (base::Status status = writeFloat(out, value.children[0], field); !status) {
+                    return status;
+                }
+                return writeFloat(out, value.children[1], field);
+            case GobKind::Interface:
+                return writeInterface(out, value, field);
+            case GobKind::Array:
+            case GobKind::Slice:
+                return writeElements(out, *type, value, field);
+            case GobKind::Struct:
+                return writeStruct(out, *type, value, field);
+            case GobKind::Map:
+                return writeMap(out, *type, value, field);
+            case GobKind::Bytes:
+            case GobKind::String:
+            case GobKind::Custom:
+                break;
+        }
+        return writeString(out, value, field);
+    }
+
+    static bool isPair(const json::Value& value) {
+        return value.type == json::Type::Array && value.children.size() == 2;
+    }
+
+    static base::Status writeFloat(base::Bytes& out, const json::Value& value,
+                                   std::string_view field) {
+        const std::optional<double> number = readFloatValue(value);
+        if (!number) {
+            return makeValueError(
+                field, base::phrase("a number that fits {0}", base::verbatim("float64")));
+        }
+        appendGobUint(out, reverseGobBytes(std::bit_cast<std::uint64_t>(*number)));
+        return {};
+    }
+
+    static base::Status writeString(base::Bytes& out, const json::Value& value,
+                                    std::string_view field) {
+        if (value.type == json::Type::String) {
+            appendGobBytes(out, base::asBytes(value.text));
+            return {};
+        }
+        const std::optional<base::Bytes> bytes = readHexValue(value.at("hex"));
+        if (!bytes || value.children.size() != 1) {
+            return makeValueError(field, base::phrase("a string, or an object with \"hex\""));
+        }
+        appendGobBytes(out, *bytes);
+        return {};
+    }
+
+    base::Status writeInterface(base::Bytes& out, const json::Value& value,
+                                std::string_view field) const {
+        if (value.type == json::Type::Null) {
+            appendGobUint(out, 0);
+            return {};
+        }
+        const auto type = m_schema.registeredTypes.find(value.at("type").text);
+        if (type == m_schema.registeredTypes.end() || value.children.size() != 2) {
+            return makeValueError(field, base::phrase("a type that the sample contains"));
+        }
+        appendGobBytes(out, base::asBytes(type->first));
+        appendGobInt(out, type->second);
+        base::Bytes content;
+        base::Status status = writeOuterValue(content, type->second, value.at("value"), field);
+        appendGobBytes(out, content);
+        return status;
+    }
+
+    base::Status writeElements(base::Bytes& out, const GobType& type, const json::Value& array,
+                               std::string_view field) const {
+        if (array.type != json::Type::Array) {
+            return makeValueError(field, base::phrase("an array"));
+        }
+        if (type.kind == GobKind::Array && std::cmp_not_equal(array.children.size(), type.length)) {
+            return makeValueError(
+                field, base::phrase("an array of length {0}", std::to_string(type.length)));
+        }
+        appendGobUint(out, array.children.size());
+        for (const json::Value& element : array.children) {
+            if (base::Status status = write(out, type.element, element, field); !status) {
+                return status;
+            }
+        }
+        return {};
+    }
+
+    base::Status writeStruct(base::Bytes& out, const GobType& type, const json::Value& object,
+                             std::string_view field) const {
+        if (object.type != json::Type::Object) {
+            return makeValueError(field, base::phrase("an object"));
+        }
+        std::map<std::string_view, const json::Value*> remaining;
+        for (const json::Value& member : object.children) {
+            remaining[member.key] = &member;
+        }
+        std::uint64_t delta = 0;
+        for (const auto& [name, id] : type.fields) {
+            ++delta;
+            const auto member = remaining.extract(name);
+            if (!member || member.mapped()->type == json::Type::Null) {
+                continue;
+            }
+            base::Bytes content;
+            if (base::Status status = write(content, id, *member.mapped(), name); !status) {
+                return status;
+            }
+            // Go omits zero values, which keeps a pointer to such a field nil.
+            const bool canBeOmitted = makeGobZero(m_schema.find(id)->kind).type != json::Type::Null;
+            if (canBeOmitted && std::cmp_equal(std::ranges::count(content, 0), content.size())) {
+                continue;
+            }
+            appendGobUint(out, std::exchange(delta, 0));
+            out.insert(out.end(), content.begin(), content.end());
+        }
+        if (!remaining.empty()) {
+            return base::Error{base::phrase(
+                "Invalid key \"{0}\": expected a field of the sample",
+                base::printable(remaining.begin()->first.substr(0, kMaxDisplayedText)))};
+        }
+        appendGobUint(out, 0);
+        return {};
+    }
+
+    base::Status writeMap(base::Bytes& out, const GobType& type, const json::Value& map,
+                          std::string_view field) const {
+        const bool isObject = map.type == json::Type::Object;
+        const bool hasPairs =
+            map.type == json::Type::Array && std::ranges::all_of(map.children, isPair);
+        if (!isObject && !hasPairs) {
+            return makeValueError(field, base::phrase("an object, or an array of pairs"));
+        }
+        appendGobUint(out, map.children.size());
+        for (const json::Value& entry : map.children) {
+            base::Status status = write(
+                out, type.key, isObject ? json::makeString(entry.key) : entry.children[0], field);
+            if (status) {
+                status = write(out, type.element, isObject ? entry : entry.children[1], field);
+            }
+            if (!status) {
+                return status;
+            }
+        }
+        return {};
+    }
+
+    const GobSchema& m_schema;
+};
+
+}  // namespace
+
+std::optional<json::Value> decodeGob(base::BytesView bytes) {
+    return bytes.size() <= kMaxDecodedBytes ? GobReader(bytes).readStream() : std::nullopt;
+}
+
+bool isGobWithoutTypes(base::BytesView bytes) {
+    return GobReader(bytes).readValueWithoutTypes();
+}
+
+base::Result<base::Bytes> encodeGob(const json::Value& value, base::BytesView sample) {
+    GobReader reader(sample);
+    if (sample.size() > kMaxDecodedBytes || !reader.readStream()) {
+        return base::Error{base::phrase(
+            "Cannot encode gob without the types of a received message (CLI: --sample)")};
+    }
+    const GobSchema& schema = reader.schema();
+    const std::size_t count = schema.valueTypes.size();
+    if (count > 1 && (value.type != json::Type::Array || value.children.size() != count)) {
+        return makeValueError("gob", base::phrase("an array of length {0}", count));
+    }
+    // Go's decoder also accepts the types of interfaces before the value that uses them.
+    base::Bytes out;
+    for (const base::BytesView definition : schema.definitions) {
+        appendGobBytes(out, definition);
+    }
+    for (std::size_t i = 0; i < count; ++i) {
+        base::Bytes message;
+        appendGobInt(message, schema.valueTypes[i]);
+        const base::Status status = GobWriter(schema).writeOuterValue(
+            message, schema.valueTypes[i], count > 1 ? value.children[i] : value, "gob");
+        if (!status) {
+            return base::Error{status.error()};
+        }
+        appendGobBytes(out, message);
+    }
+    return out;
+}
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <optional>
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/json/json.h"
+
+/// Converts between Go's encoding/gob and JSON. Callable from any thread.
+///
+///  - A struct is an object with all fields. An omitted field is zero, or null for a struct, an
+///    array, a map, an interface or a custom encoding.
+///  - A map with printable string keys is an object. Any other map is an array of [key, value].
+///  - A string or []byte that is not printable is {"hex": "00ff"}, as is a custom encoding such as
+///    that of time.Time.
+///  - An interface is {"type": "main.Put", "value": ...}, and a complex number is [real,
+///  imaginary].
+///  - A stream with several values is an array of them.
+namespace swimscope::app_protocols {
+
+/// Returns nullopt unless `bytes` is a whole stream that defines its types. Also returns nullopt if
+/// the stream exceeds kMaxDecodedBytes, or if its omitted fields would expand it excessively.
+std::optional<json::Value> decodeGob(base::BytesView bytes);
+
+/// Returns true if `bytes` looks like one struct from a reused encoder, which has sent the type
+/// definitions in an earlier message.
+bool isGobWithoutTypes(base::BytesView bytes);
+
+/// Encodes `value` with the types of `sample`, a stream that decodeGob() accepts. An interface can
+/// have only the types that occur in `sample`. The error names the first invalid field.
+base::Result<base::Bytes> encodeGob(const json::Value& value, base::BytesView sample);
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "engine/base/bytes.h"
+#include "engine/base/result.h"
+#include "engine/json/json.h"
+
+/// The JSON notation of the scalars of binary formats. All functions are thread-safe.
+namespace swimscope::app_protocols {
+
+/// Returns the shortest number that restores `number`, always with a fraction or an exponent.
+/// JSON lacks the other values, which become the strings "NaN", "Infinity" and "-Infinity".
+json::Value makeFloatValue(double number);
+json::Value makeFloatValue(float number);
+
+/// Each returns nullopt if `value` has another type or is out of range.
+std::optional<double> readFloatValue(const json::Value& value);
+std::optional<std::uint64_t> readUnsignedValue(const json::Value& value);
+std::optional<base::Bytes> readHexValue(const json::Value& value);
+
+/// Returns the error for a value of the field `field` that is not `expected`.
+base::Error makeValueError(std::string_view field, const base::Phrase& expected);
+
+}  // namespace swimscope::app_protocols

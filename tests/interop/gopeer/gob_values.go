@@ -1,0 +1,112 @@
+package main
+
+import (
+	"bytes"
+	"encoding/gob"
+	"encoding/hex"
+	"fmt"
+	"log"
+	"math"
+	"math/rand"
+	"reflect"
+	"time"
+)
+
+type gobItem struct {
+	Name  string
+	Extra interface{}
+}
+
+type gobRecord struct {
+	Revision int64
+	Count    uint64
+	Price    float64
+	Ratio    float32
+	Phase    complex128
+	Active   bool
+	Text     string
+	Raw      []byte
+	Digest   [3]uint16
+	Labels   map[string]string
+	Shards   map[int32][]string
+	Items    []gobItem
+	Created  time.Time
+	Command  interface{}
+	Next     *gobRecord
+}
+
+func randomGobText(random *rand.Rand) string {
+	choices := []string{"", "payment-service-04", "节点", "\xff\x00", "\"\\\n", "NaN", "hex", "\u2028"}
+	return choices[random.Intn(len(choices))]
+}
+
+func randomGobInterface(random *rand.Rand, depth int) interface{} {
+	switch random.Intn(5) {
+	case 0:
+		return randomGobText(random)
+	case 1:
+		return []int{random.Int(), 0}
+	case 2:
+		return map[string]float64{randomGobText(random): random.NormFloat64()}
+	case 3:
+		if depth > 0 {
+			return gobItem{randomGobText(random), randomGobInterface(random, depth-1)}
+		}
+	}
+	return nil
+}
+
+func randomGobRecord(random *rand.Rand, depth int) *gobRecord {
+	floats := []float64{0, 1, 1.5, math.MaxFloat64, 5e-324, math.Inf(-1), random.NormFloat64()}
+	record := &gobRecord{
+		Revision: []int64{0, math.MinInt64, math.MaxInt64, -random.Int63()}[random.Intn(4)],
+		Count:    random.Uint64() >> random.Intn(65),
+		Price:    floats[random.Intn(len(floats))],
+		Ratio:    random.Float32(),
+		Phase:    complex(float64(random.Intn(2)), float64(random.Intn(2))),
+		Active:   random.Intn(2) == 0,
+		Text:     randomGobText(random),
+		Raw:      []byte(randomGobText(random)),
+		Digest:   [3]uint16{0, uint16(random.Intn(2)), 0},
+		Command:  randomGobInterface(random, 3),
+	}
+	if random.Intn(2) == 0 {
+		record.Created = time.Unix(random.Int63n(2e9), random.Int63n(1e9)).UTC()
+		record.Labels, record.Shards = map[string]string{}, map[int32][]string{}
+		for i := random.Intn(3); i > 0; i-- {
+			record.Labels[randomGobText(random)] = randomGobText(random)
+			record.Shards[-random.Int31()] = []string{randomGobText(random)}
+			record.Items = append(record.Items, gobItem{"item", randomGobInterface(random, 2)})
+		}
+	}
+	if depth > 0 {
+		record.Next = randomGobRecord(random, depth-1)
+	}
+	return record
+}
+
+// checkGob prints a random record in hex. Given the hex of an edit, it instead fails unless the edit
+// differs from that record only in the Revision 42.
+func checkGob(seed int64, edited string) {
+	gob.Register(gobItem{})
+	gob.Register(map[string]float64{})
+	var original bytes.Buffer
+	if err := gob.NewEncoder(&original).Encode(randomGobRecord(rand.New(rand.NewSource(seed)), 5)); err != nil {
+		log.Fatal(err)
+	}
+	if edited == "" {
+		fmt.Println(hex.EncodeToString(original.Bytes()))
+		return
+	}
+	var want, got gobRecord
+	if err := gob.NewDecoder(&original).Decode(&want); err != nil {
+		log.Fatal(err)
+	}
+	if err := gob.NewDecoder(hex.NewDecoder(bytes.NewBufferString(edited))).Decode(&got); err != nil {
+		log.Fatal(err)
+	}
+	want.Revision = 42
+	if !reflect.DeepEqual(want, got) {
+		log.Fatalf("expected %+v, decoded %+v", want, got)
+	}
+}
