@@ -8,6 +8,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/member_role.h"
+#include "engine/base/result.h"
 #include "engine/diagnosis/product/state_builder.h"
 #include "engine/diagnosis/product/traits.h"
 #include "engine/poller/member_view.h"
@@ -50,6 +51,8 @@ public:
     virtual app_protocols::Tags decodeTags(base::BytesView meta) const;
     /// Returns nullopt unless `bytes` is one of the product's user messages.
     virtual std::optional<MessageDescription> describeMessage(base::BytesView bytes) const;
+    /// Returns an error if the user must not send `message`, which describeMessage() accepts.
+    virtual base::Status checkOutgoingMessage(base::BytesView message) const;
     /// Converts a message that describeMessage() accepts to compact JSON, with at most
     /// app_protocols::kMaxDecodedRecords records. The message has at most
     /// app_protocols::kMaxDecodedBytes.

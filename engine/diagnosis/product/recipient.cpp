@@ -39,11 +39,11 @@ base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) con
         return base::Error{base::phrase(
             "Cannot send: {0} discards every message that is not an encoded state update.", name)};
     }
-    return {};
+    return product->checkOutgoingMessage(payload);
 }
 
 base::Status Recipient::checkNonMemberMessage() const {
-    if (acceptsAnyPayload()) {
+    if (acceptsAnyPayload() || product->traits().messages == AcceptedMessages::Silences) {
         return {};
     }
     if (isInServerPool) {

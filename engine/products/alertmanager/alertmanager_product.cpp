@@ -185,6 +185,14 @@ public:
         return message;
     }
 
+    base::Status checkOutgoingMessage(base::BytesView message) const override {
+        const AlertmanagerPart part = *decodePart(message);
+        if (parsePartKey(part.key)->kind != AlertmanagerKey::Kind::Silences) {
+            return Product::checkOutgoingMessage(message);
+        }
+        return validateSilences(part.data);
+    }
+
     std::optional<std::string> convertToJson(base::BytesView message) const override {
         const AlertmanagerPart part = *decodePart(message);
         return app_protocols::msgpackToJson(transcodePart(part, parsePartKey(part.key)->kind));
@@ -213,7 +221,7 @@ const Product& getAlertmanagerProduct() {
         .ports = {{9093, "Alertmanager", PortService::Http, 9094},
                   {9094, "Alertmanager", PortService::Gossip, 9094},
                   {3000, "Grafana", PortService::Http, 9094}},
-        .messages = AcceptedMessages::StateUpdates,
+        .messages = AcceptedMessages::Silences,
         .join =
             {.areEffectsKnown = true,
              .isUseful = false,

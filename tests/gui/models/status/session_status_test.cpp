@@ -200,7 +200,11 @@ private Q_SLOTS:
         auto detected = std::make_shared<swimscope::diagnosis::ClusterStatus>();
         detected->productId = "alertmanager";
         status.apply(events.add(events::StatusUpdated{detected}).take());
-        QCOMPARE(status.nonMemberSendReason(), "Alertmanager accepts only its own state updates.");
+        QCOMPARE(status.nonMemberSendReason(), "No node has responded yet.");
+        detected = std::make_shared<swimscope::diagnosis::ClusterStatus>();
+        detected->productId = "dskit";
+        status.apply(events.add(events::StatusUpdated{detected}).take());
+        QVERIFY(status.nonMemberSendReason().endsWith("accepts only its own state updates."));
     }
 
     void followsSessionLifecycle() {
