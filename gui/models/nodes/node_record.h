@@ -128,8 +128,8 @@ struct NodeRecord {
     /// Returns true if Serf reports a graceful leave in progress.
     bool isLeaving() const;
     bool isDeadOrLeft() const;
-    /// Returns true for a dead or left node that is acknowledged or replaced, or has been in that
-    /// state for five minutes. Views give such nodes the least prominent place.
+    /// Returns true for a dead or left node that is acknowledged or replaced, or has been dead
+    /// for five minutes or left for 20 seconds. Views give such nodes the least prominent place.
     bool isLongGone(base::WallTime now) const;
 
     diagnosis::NodeVerdict verdict() const { return status.nodeVerdict(); }

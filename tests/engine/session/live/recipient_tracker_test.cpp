@@ -147,7 +147,7 @@ TEST_F(Recipients, EqualBytesAreListedButDoNotConfirmABroadcast) {
     const swim::CommandId id = send(BroadcastCommand{payload});
     sendFromFirstProgram();
     EXPECT_EQ(awaitCounts(id), "Sent to p1; 1 copy from 1 sender");
-    EXPECT_TRUE(awaitTable(id).recipients.at(0).reason.english().starts_with("Sent an equal"));
+    EXPECT_TRUE(awaitTable(id).recipients.at(0).reason.english().ends_with("an equal payload"));
 }
 
 TEST_F(Recipients, CopyWithAnIdConfirmsABroadcast) {
