@@ -31,6 +31,7 @@ virtual_display_packages=(xvfb xauth)
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
     libgtest-dev libgmock-dev python3 golang-go golang-github-hashicorp-memberlist-dev dbus-daemon gdb
+    golang-google-protobuf-dev
     tmux
 )
 # Additional packages of `packaging/test --full`. The unpacked sshd needs libwrap0 and libwtmpdb0.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <locale>
+#include <map>
 #include <optional>
 #include <sstream>
 #include <string>
@@ -47,6 +48,28 @@ void canonicalize(json::Value& value) {
     }
     for (json::Value& child : value.children) {
         canonicalize(child);
+    }
+}
+
+void sortEntriesUpTo(json::Value& value, std::size_t depth) {
+    const auto isNumber = [](const json::Value& child) { return child.type == json::Type::Number; };
+    if (depth == 0) {
+        return;
+    }
+    for (json::Value& child : value.children) {
+        sortEntriesUpTo(child, depth - 1);
+    }
+    if (value.type == json::Type::Object) {
+        std::ranges::stable_sort(value.children, {}, &json::Value::key);
+    } else if (std::ranges::none_of(value.children, isNumber)) {
+        std::multimap<std::string, json::Value> byText;
+        for (json::Value& child : std::exchange(value.children, {})) {
+            std::string text = json::write(child);
+            byText.emplace(std::move(text), std::move(child));
+        }
+        for (auto& entry : byText) {
+            value.children.push_back(std::move(entry.second));
+        }
     }
 }
 
@@ -106,6 +129,10 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
 std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
     DecodedPayload payload = decodePayload(bytes);
     return writeCanonical(payload);
+}
+
+void sortEntries(json::Value& value) {
+    sortEntriesUpTo(value, kMaxCanonicalDepth);
 }
 
 std::uint32_t digestByValue(base::BytesView bytes) {

@@ -434,16 +434,20 @@ public:
     explicit GobWriter(const GobSchema& schema) : m_schema(schema) {}
 
     base::Status writeOuterValue(base::Bytes& out, GobTypeId id, const json::Value& value,
-                                 std::string_view field) const {
+                                 std::string_view field) {
         if (!m_schema.hasKind(id, GobKind::Struct)) {
             appendGobUint(out, 0);
         }
         return write(out, id, value, field);
     }
 
+    /// Returns the value that has caused an error.
+    const json::Value* lastValue() const { return m_lastValue; }
+
 private:
     base::Status write(base::Bytes& out, GobTypeId id, const json::Value& value,
-                       std::string_view field) const {
+                       std::string_view field) {
+        m_lastValue = &value;
         const GobType* type = m_schema.find(id);
         if (type == nullptr) {
             return makeValueError(field, base::phrase("a type that the sample contains"));
@@ -526,7 +530,7 @@ private:
     }
 
     base::Status writeInterface(base::Bytes& out, const json::Value& value,
-                                std::string_view field) const {
+                                std::string_view field) {
         if (value.type == json::Type::Null) {
             appendGobUint(out, 0);
             return {};
@@ -544,7 +548,7 @@ private:
     }
 
     base::Status writeElements(base::Bytes& out, const GobType& type, const json::Value& array,
-                               std::string_view field) const {
+                               std::string_view field) {
         if (array.type != json::Type::Array) {
             return makeValueError(field, base::phrase("an array"));
         }
@@ -562,7 +566,7 @@ private:
     }
 
     base::Status writeStruct(base::Bytes& out, const GobType& type, const json::Value& object,
-                             std::string_view field) const {
+                             std::string_view field) {
         if (object.type != json::Type::Object) {
             return makeValueError(field, base::phrase("an object"));
         }
@@ -590,6 +594,7 @@ private:
             out.insert(out.end(), content.begin(), content.end());
         }
         if (!remaining.empty()) {
+            m_lastValue = remaining.begin()->second;
             return base::Error{base::phrase(
                 "Invalid key \"{0}\": expected a field of the sample",
                 base::printable(remaining.begin()->first.substr(0, kMaxDisplayedText)))};
@@ -599,7 +604,7 @@ private:
     }
 
     base::Status writeMap(base::Bytes& out, const GobType& type, const json::Value& map,
-                          std::string_view field) const {
+                          std::string_view field) {
         const bool isObject = map.type == json::Type::Object;
         const bool hasPairs =
             map.type == json::Type::Array && std::ranges::all_of(map.children, isPair);
@@ -610,6 +615,7 @@ private:
         for (const json::Value& entry : map.children) {
             base::Status status = write(
                 out, type.key, isObject ? json::makeString(entry.key) : entry.children[0], field);
+            m_lastValue = &entry;
             if (status) {
                 status = write(out, type.element, isObject ? entry : entry.children[1], field);
             }
@@ -621,6 +627,7 @@ private:
     }
 
     const GobSchema& m_schema;
+    const json::Value* m_lastValue = nullptr;
 };
 
 }  // namespace
@@ -633,16 +640,18 @@ bool isGobWithoutTypes(base::BytesView bytes) {
     return GobReader(bytes).readValueWithoutTypes();
 }
 
-base::Result<base::Bytes> encodeGob(const json::Value& value, base::BytesView sample) {
+EncodedValue encodeGob(const json::Value& value, base::BytesView sample) {
     GobReader reader(sample);
     if (sample.size() > kMaxDecodedBytes || !reader.readStream()) {
-        return base::Error{base::phrase(
-            "Cannot encode gob without the types of a received message (CLI: --sample)")};
+        return {.error = base::phrase(
+                    "Cannot encode gob without the types of a received message (CLI: --sample)")};
     }
     const GobSchema& schema = reader.schema();
     const std::size_t count = schema.valueTypes.size();
     if (count > 1 && (value.type != json::Type::Array || value.children.size() != count)) {
-        return makeValueError("gob", base::phrase("an array of length {0}", count));
+        return {.error = base::phrase("Invalid value: expected {0}",
+                                      base::phrase("an array of length {0}", count)),
+                .invalid = &value};
     }
     // Go's decoder also accepts the types of interfaces before the value that uses them.
     base::Bytes out;
@@ -652,14 +661,15 @@ base::Result<base::Bytes> encodeGob(const json::Value& value, base::BytesView sa
     for (std::size_t i = 0; i < count; ++i) {
         base::Bytes message;
         appendGobInt(message, schema.valueTypes[i]);
-        const base::Status status = GobWriter(schema).writeOuterValue(
+        GobWriter writer(schema);
+        const base::Status status = writer.writeOuterValue(
             message, schema.valueTypes[i], count > 1 ? value.children[i] : value, "gob");
         if (!status) {
-            return base::Error{status.error()};
+            return {.error = status.error().phrase(), .invalid = writer.lastValue()};
         }
         appendGobBytes(out, message);
     }
-    return out;
+    return {std::move(out)};
 }
 
 }  // namespace swimscope::app_protocols

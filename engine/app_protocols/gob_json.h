@@ -2,9 +2,7 @@
 
 #include <optional>
 
-#include "engine/base/bytes.h"
-#include "engine/base/result.h"
-#include "engine/json/json.h"
+#include "engine/app_protocols/encoded_value.h"
 
 /// Converts between Go's encoding/gob and JSON. Callable from any thread.
 ///
@@ -27,7 +25,7 @@ std::optional<json::Value> decodeGob(base::BytesView bytes);
 bool isGobWithoutTypes(base::BytesView bytes);
 
 /// Encodes `value` with the types of `sample`, a stream that decodeGob() accepts. An interface can
-/// have only the types that occur in `sample`. The error names the first invalid field.
-base::Result<base::Bytes> encodeGob(const json::Value& value, base::BytesView sample);
+/// have only the types that occur in `sample`.
+EncodedValue encodeGob(const json::Value& value, base::BytesView sample);
 
 }  // namespace swimscope::app_protocols

@@ -1,11 +1,14 @@
 #include "engine/app_protocols/msgpack_json.h"
 
+#include <bit>
+#include <cfloat>
 #include <charconv>
 #include <cmath>
 #include <iterator>
 #include <map>
 #include <utility>
 
+#include "engine/app_protocols/json_scalars.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/serf/msgpack.h"
 #include "engine/json/json.h"
@@ -133,144 +136,246 @@ private:
 };
 
 /// Larger integers have a signed and an unsigned form.
-constexpr std::uint64_t kMaxFixint = 0x7f;
+constexpr std::uint8_t kMaxFixint = 0x7f;
+constexpr std::uint8_t kFloat32Marker = 0xca;
+constexpr std::uint8_t kBin8Marker = 0xc4;
+constexpr std::uint8_t kBin32Marker = 0xc6;
 
-std::optional<std::uint64_t> parseUnsignedLiteral(std::string_view literal) {
-    std::uint64_t number = 0;
-    const auto parsed = std::from_chars(literal.data(), literal.data() + literal.size(), number);
-    return parsed.ec == std::errc() ? std::optional(number) : std::nullopt;
+bool isWholeMsgpackValue(base::BytesView bytes) {
+    wire::MsgpackScanner scanner;
+    return scanner.advance(bytes) == wire::MsgpackScanner::State::Done &&
+           scanner.length() == bytes.size();
 }
 
-/// Walks the result of decodeMsgpack() along with its input, and restores the number types that the
-/// conversion dropped. Each step returns false for a value that JSON cannot represent.
-class MsgpackTypeRestorer {
-public:
-    explicit MsgpackTypeRestorer(base::BytesView bytes) : m_rest(bytes) {}
-
-    bool restore(MsgpackDocument& document) {
-        if (!restoreValue(document.value, m_integerTypes[""])) {
-            return false;
-        }
-        for (const auto& [key, type] : m_integerTypes) {
+/// The scalars that a sample has in one role, such as the values of one key.
+struct ScalarSamples {
+    void recordType(const json::Value& displayed, base::BytesView bytes) {
+        const std::uint8_t first = bytes.front();
+        const MsgpackType type = msgpackTypeOf(first);
+        if (type == MsgpackType::Float) {
+            (first == kFloat32Marker ? hasFloat32 : hasFloat64) = true;
+        } else if (type == MsgpackType::Extension) {
+            hasExtension = true;
+        } else if (type == MsgpackType::String) {
+            (first >= kBin8Marker && first <= kBin32Marker ? hasBin : hasStr) = true;
+            if (!base::asText(bytes).ends_with(displayed.text)) {
+                hasHex = true;
+            }
+        } else if (type == MsgpackType::Signed || type == MsgpackType::Unsigned) {
+            hasInteger = true;
             if (type == MsgpackType::Signed) {
-                document.signedKeys.insert(key);
+                hasSigned = true;
             }
         }
-        return true;
+    }
+
+    /// The bytes of each scalar, by its JSON text.
+    std::map<std::string, base::BytesView> encodings;
+    bool hasInteger = false;
+    bool hasSigned = false;
+    bool hasFloat32 = false;
+    bool hasFloat64 = false;
+    bool hasStr = false;
+    bool hasBin = false;
+    bool hasHex = false;
+    bool hasExtension = false;
+};
+
+class MsgpackEncoder {
+public:
+    explicit MsgpackEncoder(base::BytesView sample) : m_rest(sample) {
+        if (const std::optional<json::Value> decoded = decodeMsgpack(sample)) {
+            collect(*decoded, m_fields[""]);
+        }
+    }
+
+    EncodedValue encode(const json::Value& value) {
+        if (m_isAmbiguous) {
+            return {.error = base::phrase("Invalid sample: one value has several msgpack types")};
+        }
+        write(value, m_fields[""]);
+        return std::move(m_result);
     }
 
 private:
-    /// The form of the integers above kMaxFixint under one key. Unset until the first such integer.
-    using IntegerType = std::optional<MsgpackType>;
+    struct FieldSamples {
+        ScalarSamples values;
+        /// The keys of the maps that are values of the field.
+        ScalarSamples keys;
+    };
 
-    bool restoreValue(json::Value& value, IntegerType& integerType) {
-        const MsgpackType type = msgpackTypeOf(m_rest.front());
-        if (isMsgpackContainer(type)) {
-            return restoreContainer(value, integerType);
+    /// Walks the result of decodeMsgpack() along with its input.
+    void collect(const json::Value& value, FieldSamples& field) {
+        if (!isMsgpackContainer(msgpackTypeOf(m_rest.front()))) {
+            m_allEncodings.emplace(json::write(value), collectScalar(value, field.values));
+            return;
         }
-        if (type == MsgpackType::String) {
-            return takeString(value.text);
-        }
-        const bool isFloat64 = m_rest.front() == 0xcb;
-        Unpacker reader(m_rest);
-        if (type == MsgpackType::Extension || !reader.skip()) {
-            return false;
-        }
-        m_rest = reader.remainingBytes();
-        if (type == MsgpackType::Float) {
-            return isFloat64 && value.type == json::Type::Number;
-        }
-        if (parseUnsignedLiteral(value.text).value_or(0) <= kMaxFixint) {
-            return true;
-        }
-        if (!integerType) {
-            integerType = type;
-        }
-        return integerType == type;
-    }
-
-    bool restoreContainer(json::Value& container, IntegerType& integerType) {
         wire::MsgpackReader reader(m_rest);
         wire::MsgpackReader::StructForm form{};
         std::uint32_t count = 0;
-        if (!reader.readStruct(form, count)) {
+        reader.readStruct(form, count);
+        m_rest = m_rest.last(reader.remaining());
+        const bool isMap = value.type == json::Type::Object;
+        for (const json::Value& child : value.children) {
+            if (isMap) {
+                collectScalar(json::makeString(child.key), field.keys);
+            }
+            collect(child, isMap ? m_fields[child.key] : field);
+        }
+    }
+
+    base::BytesView collectScalar(const json::Value& displayed, ScalarSamples& samples) {
+        wire::MsgpackReader reader(m_rest);
+        reader.skip();
+        const base::BytesView bytes = m_rest.first(m_rest.size() - reader.remaining());
+        m_rest = m_rest.subspan(bytes.size());
+        samples.recordType(displayed, bytes);
+        const auto known = samples.encodings.emplace(json::write(displayed), bytes).first;
+        if (!base::equal(known->second, bytes)) {
+            m_isAmbiguous = true;
+        }
+        return bytes;
+    }
+
+    void write(const json::Value& value, const FieldSamples& field) {
+        if (value.type == json::Type::Array) {
+            m_packer.writeArrayHeader(value.children.size());
+            for (const json::Value& child : value.children) {
+                write(child, field);
+            }
+        } else if (value.type == json::Type::Object) {
+            m_packer.writeMapHeader(value.children.size());
+            for (const json::Value& child : value.children) {
+                writeKey(child, field.keys);
+                write(child, m_fields[child.key]);
+            }
+        } else {
+            // A new key can be a renamed one.
+            const bool isNewKey = field.values.encodings.empty();
+            if (!copySample(value, isNewKey ? m_allEncodings : field.values.encodings)) {
+                checkScalar(value, writeScalar(value, field.values));
+            }
+        }
+    }
+
+    void writeKey(const json::Value& member, const ScalarSamples& samples) {
+        json::Value key = json::makeString(member.key);
+        if (copySample(key, samples.encodings)) {
+            return;
+        }
+        const json::Value number = json::makeNumber(member.key);
+        const bool isInteger = number.toInteger() || readUnsignedValue(number);
+        if (isInteger && samples.hasInteger && !samples.hasStr) {
+            key = number;
+        }
+        checkScalar(member, writeScalar(key, samples));
+    }
+
+    bool copySample(const json::Value& value,
+                    const std::map<std::string, base::BytesView>& encodings) {
+        const auto found = encodings.empty() ? encodings.end() : encodings.find(json::write(value));
+        if (found == encodings.end()) {
             return false;
         }
-        m_rest = m_rest.last(reader.remaining());
-        const bool isMap = container.type == json::Type::Object;
-        for (json::Value& child : container.children) {
-            if (isMap) {
-                if (!takeString(child.key)) {
-                    return false;
-                }
-            }
-            if (!restoreValue(child, isMap ? m_integerTypes[child.key] : integerType)) {
-                return false;
-            }
-        }
+        append(found->second);
         return true;
     }
 
-    bool takeString(std::string_view expected) {
-        const std::uint8_t first = m_rest.front();
-        const bool isBinary = first >= 0xc4 && first <= 0xc6;
-        if (isBinary || msgpackTypeOf(first) != MsgpackType::String) {
-            return false;
+    void checkScalar(const json::Value& value, const base::Phrase& expected) {
+        if (!expected.empty() && m_result.error.empty()) {
+            m_result.error = base::phrase("Invalid value: expected {0}", expected);
+            m_result.invalid = &value;
         }
-        Unpacker reader(m_rest);
-        std::string_view text;
-        const bool ok = reader.read(text);
-        m_rest = reader.remainingBytes();
-        return ok && text == expected;
+    }
+
+    /// These return what is expected instead, or an empty phrase if the value is valid.
+    base::Phrase writeScalar(const json::Value& value, const ScalarSamples& samples) {
+        if (value.type == json::Type::Number) {
+            return writeNumber(value, samples);
+        }
+        if (value.type == json::Type::String) {
+            return writeText(value.text, samples);
+        }
+        if (value.type == json::Type::Bool) {
+            m_packer.writeBool(value.text == "true");
+        } else {
+            m_packer.writeNil();
+        }
+        return {};
+    }
+
+    base::Phrase writeNumber(const json::Value& value, const ScalarSamples& samples) {
+        const bool hasOnlyFloats =
+            (samples.hasFloat32 || samples.hasFloat64) && !samples.hasInteger;
+        if (isFloatLiteral(value.text) || hasOnlyFloats) {
+            const double number = value.toDouble().value_or(0);
+            if (!samples.hasFloat32 || samples.hasFloat64) {
+                m_packer.writeDouble(number);
+            } else if (std::abs(number) <= FLT_MAX) {
+                appendHeader(kFloat32Marker,
+                             std::bit_cast<std::uint32_t>(static_cast<float>(number)), 4);
+            } else {
+                return base::phrase("a number that fits {0}", base::verbatim("float32"));
+            }
+        } else if (const std::optional<std::int64_t> integer = value.toInteger()) {
+            // Go decodes a signed form into an interface as int64, and any other as uint64.
+            if (samples.hasSigned && *integer > kMaxFixint) {
+                m_packer.writeSignedForm(*integer);
+            } else {
+                m_packer.writeInt(*integer);
+            }
+        } else if (const std::optional<std::uint64_t> large = readUnsignedValue(value)) {
+            m_packer.writeUint(*large);
+        } else {
+            return base::phrase("an integer of at most 64 bits");
+        }
+        return {};
+    }
+
+    base::Phrase writeText(std::string_view text, const ScalarSamples& samples) {
+        const bool isHex = text.starts_with("0x") && (samples.hasHex || samples.hasExtension);
+        base::Bytes bytes = base::toBytes(text);
+        if (isHex && !base::fromHex(text.substr(2), bytes)) {
+            return base::phrase("pairs of hex digits");
+        }
+        const bool isExtension =
+            isHex && !bytes.empty() && msgpackTypeOf(bytes.front()) == MsgpackType::Extension;
+        if (samples.hasExtension && isExtension && isWholeMsgpackValue(bytes)) {
+            append(bytes);
+        } else if (samples.hasExtension && !samples.hasStr && !samples.hasBin) {
+            return base::phrase("a msgpack extension in hex");
+        } else if (samples.hasBin && (!samples.hasStr || isHex)) {
+            if (bytes.size() <= UINT8_MAX) {
+                appendHeader(kBin8Marker, bytes.size(), 1);
+            } else {
+                appendHeader(kBin32Marker, bytes.size(), 4);
+            }
+            append(bytes);
+        } else {
+            m_packer.writeBytes(bytes);
+        }
+        return {};
+    }
+
+    void appendHeader(std::uint8_t marker, std::uint64_t number, int width) {
+        m_result.bytes.push_back(marker);
+        for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
+            m_result.bytes.push_back(static_cast<std::uint8_t>(number >> shift));
+        }
+    }
+
+    void append(base::BytesView bytes) {
+        m_result.bytes.insert(m_result.bytes.end(), bytes.begin(), bytes.end());
     }
 
     base::BytesView m_rest;
-    std::map<std::string, IntegerType> m_integerTypes;
+    /// By key. The top-level value has the empty key.
+    std::map<std::string, FieldSamples> m_fields;
+    std::map<std::string, base::BytesView> m_allEncodings;
+    bool m_isAmbiguous = false;
+    EncodedValue m_result;
+    Packer m_packer{m_result.bytes};
 };
-
-void packJsonNumber(Packer& packer, const json::Value& number, bool isSigned) {
-    const std::optional<std::int64_t> integer = number.toInteger();
-    if (isFloatLiteral(number.text)) {
-        packer.writeDouble(number.toDouble().value_or(0));
-    } else if (!integer) {
-        packer.writeUint(parseUnsignedLiteral(number.text).value_or(0));
-    } else if (isSigned && std::cmp_greater(*integer, kMaxFixint)) {
-        packer.writeSignedForm(*integer);
-    } else {
-        packer.writeInt(*integer);
-    }
-}
-
-void packJsonValue(Packer& packer, const json::Value& value,
-                   const std::set<std::string>& signedKeys, bool isSigned) {
-    switch (value.type) {
-        case json::Type::Null:
-            packer.writeNil();
-            break;
-        case json::Type::Bool:
-            packer.writeBool(value.text == "true");
-            break;
-        case json::Type::Number:
-            packJsonNumber(packer, value, isSigned);
-            break;
-        case json::Type::String:
-            packer.writeString(value.text);
-            break;
-        case json::Type::Array:
-            packer.writeArrayHeader(value.children.size());
-            for (const json::Value& child : value.children) {
-                packJsonValue(packer, child, signedKeys, isSigned);
-            }
-            break;
-        case json::Type::Object:
-            packer.writeMapHeader(value.children.size());
-            for (const json::Value& child : value.children) {
-                packer.writeString(child.key);
-                packJsonValue(packer, child, signedKeys, signedKeys.contains(child.key));
-            }
-            break;
-    }
-}
 
 }  // namespace
 
@@ -279,9 +384,7 @@ std::optional<json::Value> decodeMsgpack(base::BytesView bytes) {
         !isMsgpackContainer(msgpackTypeOf(bytes.front()))) {
         return std::nullopt;
     }
-    wire::MsgpackScanner scanner;
-    if (scanner.advance(bytes) != wire::MsgpackScanner::State::Done ||
-        scanner.length() != bytes.size()) {
+    if (!isWholeMsgpackValue(bytes)) {
         return std::nullopt;
     }
     json::Value value;
@@ -294,34 +397,8 @@ std::optional<std::string> msgpackToJson(base::BytesView bytes) {
     return value ? std::optional(json::write(*value)) : std::nullopt;
 }
 
-std::optional<MsgpackDocument> decodeMsgpackLosslessly(base::BytesView bytes) {
-    std::optional<json::Value> value = decodeMsgpack(bytes);
-    if (!value) {
-        return std::nullopt;
-    }
-    MsgpackDocument document{*std::move(value), {}};
-    if (!MsgpackTypeRestorer(bytes).restore(document)) {
-        return std::nullopt;
-    }
-    return document;
-}
-
-const json::Value* findOversizedInteger(const json::Value& value) {
-    if (value.type == json::Type::Number && !isFloatLiteral(value.text)) {
-        const bool fits = value.toInteger() || parseUnsignedLiteral(value.text);
-        return fits ? nullptr : &value;
-    }
-    for (const json::Value& child : value.children) {
-        if (const json::Value* found = findOversizedInteger(child)) {
-            return found;
-        }
-    }
-    return nullptr;
-}
-
-void appendMsgpack(base::Bytes& out, const MsgpackDocument& document) {
-    Packer packer(out);
-    packJsonValue(packer, document.value, document.signedKeys, document.signedKeys.contains(""));
+EncodedValue encodeMsgpack(const json::Value& value, base::BytesView sample) {
+    return MsgpackEncoder(sample).encode(value);
 }
 
 }  // namespace swimscope::app_protocols

@@ -1,11 +1,9 @@
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 
-#include "engine/base/bytes.h"
-#include "engine/json/json.h"
+#include "engine/app_protocols/encoded_value.h"
 
 namespace swimscope::app_protocols {
 
@@ -21,24 +19,12 @@ std::optional<json::Value> decodeMsgpack(base::BytesView bytes);
 /// Returns the result of decodeMsgpack() as compact text.
 std::optional<std::string> msgpackToJson(base::BytesView bytes);
 
-/// A msgpack value as JSON. A number with a fraction or an exponent is a float64.
-struct MsgpackDocument {
-    json::Value value;
-    /// The map keys whose positive integers have a signed form. Go decodes such an integer into an
-    /// interface as int64 instead of uint64. An array element counts for the key of its array, and
-    /// the top-level value for the empty key.
-    std::set<std::string> signedKeys;
-};
-
-/// Like decodeMsgpack(), but returns nullopt unless appendMsgpack() restores every value and type.
-/// That excludes binary data, extensions, float32, infinity, NaN and keys that are not strings.
-/// Only the width of an integer or a length can differ.
-std::optional<MsgpackDocument> decodeMsgpackLosslessly(base::BytesView bytes);
-
-/// Returns the first integer in `value` that needs more than 64 bits, or null.
-const json::Value* findOversizedInteger(const json::Value& value);
-/// Encodes `document`, which must have no oversized integer, in the forms that every version of
-/// hashicorp/go-msgpack decodes.
-void appendMsgpack(base::Bytes& out, const MsgpackDocument& document);
+/// Encodes `value` in the forms that every version of hashicorp/go-msgpack decodes.
+///
+/// `sample` supplies the types that JSON cannot express, if decodeMsgpack() accepts it. A scalar
+/// that the sample has under the same key keeps its bytes. Any other scalar gets a type of that
+/// key: binary data, an extension, a float or a signed integer. An array element counts for the key
+/// of its array. Fails if the sample has two encodings of one scalar under one key.
+EncodedValue encodeMsgpack(const json::Value& value, base::BytesView sample);
 
 }  // namespace swimscope::app_protocols

@@ -7,8 +7,7 @@
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/msgpack_json.h"
-#include "engine/app_protocols/protobuf_json.h"
+#include "engine/app_protocols/payload_codec.h"
 #include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {
@@ -28,41 +27,32 @@ constexpr std::size_t kMinTextRun = 4;
 /// Bytes that a preview shows in hex before their ASCII, unless all of them fit.
 constexpr std::size_t kLeadingHexBytes = 8;
 
-std::optional<json::Value> parseJsonContainer(base::BytesView bytes) {
-    const std::string_view text = base::asText(bytes);
-    const std::size_t start = text.find_first_not_of(" \t\r\n");
-    const bool isContainer = start != text.npos && (text[start] == '{' || text[start] == '[');
-    return isContainer ? json::parse(text, kMaxJsonDepth) : std::nullopt;
-}
+struct Candidate {
+    PayloadSource::Syntax syntax;
+    bool hasTypeByte;
+};
+constexpr Candidate kDetectionOrder[] = {
+    {PayloadSource::Syntax::Json, false},   {PayloadSource::Syntax::Json, true},
+    {PayloadSource::Syntax::Text, false},   {PayloadSource::Syntax::Msgpack, false},
+    {PayloadSource::Syntax::Msgpack, true}, {PayloadSource::Syntax::Gob, false},
+    {PayloadSource::Syntax::Gob, true},     {PayloadSource::Syntax::Protobuf, false},
+    {PayloadSource::Syntax::Text, true},    {PayloadSource::Syntax::Protobuf, true},
+};
 
-std::optional<json::Value> matchText(base::BytesView bytes) {
-    return base::isPrintableUtf8(bytes) ? std::optional(json::Value{}) : std::nullopt;
-}
-
-std::optional<json::Value> matchLongText(base::BytesView bytes) {
-    return bytes.size() >= kMinTextRun ? matchText(bytes) : std::nullopt;
-}
-
-std::optional<json::Value> decodeGobContainer(base::BytesView bytes) {
-    std::optional<json::Value> value = decodeGob(bytes);
-    if (value && value->type != json::Type::Object && value->type != json::Type::Array) {
+/// `bytes` must not be empty.
+std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::BytesView bytes) {
+    const PayloadCodec& codec = findPayloadCodec(candidate.syntax);
+    if (codec.format == Format::Text && candidate.hasTypeByte && bytes.size() <= kMinTextRun) {
         return std::nullopt;
     }
-    return value;
+    std::optional<json::Value> value = codec.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0));
+    if (!value) {
+        return std::nullopt;
+    }
+    return DecodedPayload{codec.format,
+                          candidate.hasTypeByte ? std::optional(bytes.front()) : std::nullopt,
+                          *std::move(value)};
 }
-
-struct Candidate {
-    Format format;
-    bool hasTypeByte;
-    std::optional<json::Value> (*decode)(base::BytesView);
-};
-constexpr Candidate kCandidates[] = {
-    {Format::Json, false, parseJsonContainer}, {Format::Json, true, parseJsonContainer},
-    {Format::Text, false, matchText},          {Format::Msgpack, false, decodeMsgpack},
-    {Format::Msgpack, true, decodeMsgpack},    {Format::Gob, false, decodeGobContainer},
-    {Format::Gob, true, decodeGobContainer},   {Format::Protobuf, false, decodeProtobuf},
-    {Format::Text, true, matchLongText},       {Format::Protobuf, true, decodeProtobuf},
-};
 
 bool isVisibleAscii(std::uint8_t byte) {
     return byte >= ' ' && byte <= '~';
@@ -153,14 +143,25 @@ DecodedPayload decodePayload(base::BytesView bytes) {
     if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
         return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
     }
-    for (const Candidate& candidate : kCandidates) {
-        if (auto value = candidate.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0))) {
-            return {candidate.format,
-                    candidate.hasTypeByte ? std::optional(bytes.front()) : std::nullopt,
-                    *std::move(value)};
+    for (const Candidate& candidate : kDetectionOrder) {
+        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes)) {
+            return *std::move(decoded);
         }
     }
     return {.isUntypedGob = isGobWithoutTypes(bytes) || isGobWithoutTypes(bytes.subspan(1))};
+}
+
+std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {
+    std::vector<DecodedPayload> decodings;
+    if (bytes.empty() || bytes.size() > kMaxDecodedBytes || containsKeys(bytes)) {
+        return decodings;
+    }
+    for (const Candidate& candidate : kDetectionOrder) {
+        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes)) {
+            decodings.push_back(*std::move(decoded));
+        }
+    }
+    return decodings;
 }
 
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {

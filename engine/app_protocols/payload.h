@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
@@ -57,6 +58,8 @@ struct DecodedPayload {
 /// Only maps and arrays count as JSON or msgpack. A payload above kMaxDecodedBytes is Text or
 /// Binary.
 DecodedPayload decodePayload(base::BytesView bytes);
+/// Returns all formats that consume the whole payload, in the same order.
+std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes);
 
 /// Returns one line with about `maxChars` characters of the content: text, compact JSON, or hex
 /// with ASCII. The name of a binary format comes last, so that a narrow column shows the content.

@@ -5,13 +5,17 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "engine/base/bytes.h"
-#include "engine/base/result.h"
+#include "engine/base/phrase.h"
+#include "engine/base/time.h"
 
 /// Converts between a payload and the text that a user edits, for the GUI and the CLI. All
 /// functions accept untrusted input and are thread-safe.
 namespace swimscope::app_protocols {
+
+struct MessageSchema;
 
 /// The editable form of a payload.
 struct PayloadSource {
@@ -28,37 +32,23 @@ struct PayloadSource {
         Protobuf,
         /// A JSON value in the notation of gob_json.h. Requires `sample`.
         Gob,
+        /// A JSON value in the notation of `schema`. Requires `sample`.
+        Product,
     };
     Syntax syntax = Syntax::Text;
     std::string text{};
     /// Precedes the encoded text.
     std::optional<std::uint8_t> typeByte{};
-    /// A payload without its type byte, which supplies the types that JSON cannot express: those
-    /// of gob, and the signedness of msgpack's integers.
+    /// A payload without its type byte, which supplies what the text cannot express.
     base::Bytes sample{};
+    const MessageSchema* schema = nullptr;
 
     bool operator==(const PayloadSource&) const = default;
 };
 
 /// Returns the value of --format for `syntax`, such as "msgpack".
 std::string_view syntaxName(PayloadSource::Syntax syntax);
-
-/// The options that select the encoding of a payload, in `send` and in the console.
-struct PayloadOptions {
-    /// Sets the option `name`, which must be one of kNames. Fails if `value` is invalid.
-    base::Status set(std::string_view name, std::string_view value);
-    /// Fails with the reason, and with the position of a syntax error.
-    base::Result<base::Bytes> encode(std::string text) const;
-    bool isPlainText() const;
-
-    static constexpr std::string_view kNames[] = {"--format", "--sample", "--type-byte"};
-    /// Defaults to the format of `sample`, and otherwise to text.
-    std::optional<PayloadSource::Syntax> syntax{};
-    /// Defaults to that of `sample`.
-    std::optional<std::uint8_t> typeByte{};
-    /// A whole received payload.
-    base::Bytes sample{};
-};
+std::optional<PayloadSource::Syntax> parseSyntaxName(std::string_view name);
 
 struct EncodedPayload {
     base::Bytes bytes{};
@@ -66,8 +56,11 @@ struct EncodedPayload {
     base::Phrase error{};
     /// A byte offset in the text of the source, or its size if the text is incomplete.
     std::optional<std::size_t> errorOffset{};
+    /// See EncodedValue::note.
+    base::Phrase note{};
 };
-EncodedPayload encodePayload(const PayloadSource& source);
+/// `now` is the time of the edit, which only a product's message can contain.
+EncodedPayload encodePayload(const PayloadSource& source, base::WallTime now = {});
 
 /// Each returns a source that encodes to `bytes`, or nullopt if there is none. Only msgpack and
 /// gob can encode to other bytes, with the same values and types. The type byte is that of
@@ -76,7 +69,18 @@ PayloadSource toHexSource(base::BytesView bytes);
 std::optional<PayloadSource> toTextSource(base::BytesView bytes);
 /// The text of the result is JSON, in the format that decodePayload() detects.
 std::optional<PayloadSource> toJsonSource(base::BytesView bytes);
-/// Returns the first of the JSON, text and hex sources that exists.
-PayloadSource toReadableSource(base::BytesView bytes);
+
+/// Another source for the same bytes, with which the user corrects a guess.
+struct PayloadReading {
+    base::Phrase name;
+    PayloadSource source;
+};
+/// Lists the other types of the protobuf field at byte `offset` in the text of `shown`, and then
+/// the other formats of `bytes`, to which `shown` encodes.
+std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const PayloadSource& shown,
+                                                std::size_t offset);
+
+/// Puts each value on its own line, unless that would change the payload.
+PayloadSource indentSource(PayloadSource source);
 
 }  // namespace swimscope::app_protocols

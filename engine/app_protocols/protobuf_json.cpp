@@ -293,12 +293,16 @@ base::Result<base::Bytes> encodePackedVarints(const FieldKey& key, const json::V
     return content;
 }
 
-base::Result<base::Bytes> encodeFieldContent(const FieldKey& key, const json::Value& value) {
+/// `current` follows the encoding, so after an error it points to the invalid value.
+base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::Value*& current);
+
+base::Result<base::Bytes> encodeFieldContent(const FieldKey& key, const json::Value& value,
+                                             const json::Value*& current) {
     if (key.type.empty() && value.type == json::Type::String) {
         return base::toBytes(std::string_view(value.text));
     }
     if (key.type.empty()) {
-        return encodeProtobuf(value);
+        return encodeMessages(value, current);
     }
     if (key.type == "bytes") {
         if (auto bytes = readHexValue(value)) {
@@ -315,16 +319,18 @@ base::Result<base::Bytes> encodeFieldContent(const FieldKey& key, const json::Va
     if (value.type != json::Type::Array) {
         return makeValueError(key.text, base::phrase("an array"));
     }
-    return key.type == "packed" ? encodePackedVarints(key, value) : encodeProtobuf(value);
+    return key.type == "packed" ? encodePackedVarints(key, value) : encodeMessages(value, current);
 }
 
-base::Status appendWireField(base::Bytes& out, const FieldKey& key, const json::Value& value) {
+base::Status appendWireField(base::Bytes& out, const FieldKey& key, const json::Value& value,
+                             const json::Value*& current) {
+    current = &value;
     const bool hasLength = value.type == json::Type::String || value.type == json::Type::Object;
     const auto type = std::ranges::find(kNumberTypes, key.type, &NumberType::name);
     if (type != std::end(kNumberTypes) && !(key.type.empty() && hasLength)) {
         return appendNumberField(out, key, *type, value);
     }
-    const base::Result<base::Bytes> content = encodeFieldContent(key, value);
+    const base::Result<base::Bytes> content = encodeFieldContent(key, value, current);
     if (!content) {
         return base::Error{content.error()};
     }
@@ -345,7 +351,9 @@ std::optional<FieldKey> parseFieldKey(std::string_view text) {
     return key;
 }
 
-base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message) {
+base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message,
+                                                const json::Value*& current) {
+    current = &message;
     if (message.type != json::Type::Object) {
         return base::Error{base::phrase("Invalid protobuf message: expected an object")};
     }
@@ -353,6 +361,7 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message) {
     for (const json::Value& field : message.children) {
         const std::optional<FieldKey> key = parseFieldKey(field.key);
         if (!key) {
+            current = &field;
             return base::Error{
                 base::phrase("Invalid key \"{0}\": expected a field number",
                              base::printable(field.key.substr(0, kMaxDisplayedText)))};
@@ -361,7 +370,7 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message) {
             field.type == json::Type::Array && key->type != "packed" && key->type != "delimited";
         for (const json::Value& value :
              isRepeated ? std::span(field.children) : std::span(&field, 1)) {
-            if (const base::Status status = appendWireField(out, *key, value); !status) {
+            if (const base::Status status = appendWireField(out, *key, value, current); !status) {
                 return base::Error{status.error()};
             }
         }
@@ -369,25 +378,102 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message) {
     return out;
 }
 
-}  // namespace
-
-std::optional<json::Value> decodeProtobuf(base::BytesView bytes) {
-    return bytes.size() <= kMaxDecodedBytes ? guessMessages(bytes, 0) : std::nullopt;
-}
-
-base::Result<base::Bytes> encodeProtobuf(const json::Value& value) {
+base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::Value*& current) {
     if (value.type != json::Type::Array) {
-        return encodeProtobufMessage(value);
+        return encodeProtobufMessage(value, current);
     }
     base::Bytes out;
     for (const json::Value& element : value.children) {
-        const base::Result<base::Bytes> message = encodeProtobufMessage(element);
+        const base::Result<base::Bytes> message = encodeProtobufMessage(element, current);
         if (!message) {
             return base::Error{message.error()};
         }
         appendWithLength(out, *message);
     }
     return out;
+}
+
+json::Value readPackedVarints(const WireField& field) {
+    json::Value array{json::Type::Array};
+    base::BytesView rest = field.content;
+    while (const std::optional<std::uint64_t> bits = takeShortestVarint(rest)) {
+        array.add({}, json::makeNumber(std::to_string(static_cast<std::int64_t>(*bits))));
+    }
+    return array;
+}
+
+json::Value readNestedMessages(const WireField& field) {
+    return guessMessages(field.content, 1).value_or(json::Value());
+}
+
+/// One way to read a field. It applies only if its result encodes to the same bytes.
+struct FieldReading {
+    std::string_view suffix;
+    json::Value (*read)(const WireField& field);
+};
+constexpr FieldReading kFieldReadings[] = {
+    {"", [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
+    {":sint",
+     [](const WireField& field) {
+         const std::uint64_t bits = (field.bits >> 1) ^ (0 - (field.bits & 1));
+         return json::makeNumber(std::to_string(static_cast<std::int64_t>(bits)));
+     }},
+    {":fixed64",
+     [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
+    {":fixed32",
+     [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
+    {":double",
+     [](const WireField& field) { return makeFloatValue(std::bit_cast<double>(field.bits)); }},
+    {":float",
+     [](const WireField& field) {
+         return makeFloatValue(std::bit_cast<float>(static_cast<std::uint32_t>(field.bits)));
+     }},
+    {"", [](const WireField& field) { return json::makeString(base::asText(field.content)); }},
+    {"", readNestedMessages},
+    {":delimited", readNestedMessages},
+    {":packed", readPackedVarints},
+    {":bytes", [](const WireField& field) { return json::makeString(base::toHex(field.content)); }},
+};
+
+}  // namespace
+
+std::optional<json::Value> decodeProtobuf(base::BytesView bytes) {
+    return bytes.size() <= kMaxDecodedBytes ? guessMessages(bytes, 0) : std::nullopt;
+}
+
+EncodedValue encodeProtobuf(const json::Value& value) {
+    const json::Value* current = &value;
+    base::Result<base::Bytes> bytes = encodeMessages(value, current);
+    if (!bytes) {
+        return {.error = bytes.error().phrase(), .invalid = current};
+    }
+    return {*std::move(bytes)};
+}
+
+std::vector<json::Value> listProtobufFieldReadings(const json::Value& field) {
+    const json::Value original{json::Type::Object, {}, {field}};
+    const base::Bytes bytes = encodeProtobuf(original).bytes;
+    const std::optional<WireFields> repetitions = splitFields(bytes);
+    std::vector<json::Value> readings;
+    if (!repetitions) {
+        return readings;
+    }
+    for (const FieldReading& reading : kFieldReadings) {
+        json::Value values{json::Type::Array};
+        for (const WireField& repetition : *repetitions) {
+            values.add({}, reading.read(repetition));
+        }
+        json::Value message{json::Type::Object};
+        message.add(std::to_string(repetitions->front().number).append(reading.suffix),
+                    values.children.size() == 1 ? values.children.front() : values);
+        // The text is what the user edits, and it cannot hold a string that is not valid UTF-8.
+        const std::string text = json::write(message);
+        const std::optional<json::Value> parsed = json::parse(text, kMaxJsonDepth);
+        if (parsed && encodeProtobuf(*parsed).bytes == bytes && text != json::write(original)) {
+            readings.push_back(std::move(message.children.front()));
+        }
+    }
+    return readings;
 }
 
 }  // namespace swimscope::app_protocols

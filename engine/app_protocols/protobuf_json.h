@@ -1,10 +1,9 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/result.h"
-#include "engine/json/json.h"
+#include "engine/app_protocols/encoded_value.h"
 
 /// Converts between protobuf and JSON without a schema. Callable from any thread.
 ///
@@ -28,7 +27,10 @@ namespace swimscope::app_protocols {
 /// group, a padded varint or an implausible field number.
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes);
 
-/// The error names the first invalid field.
-base::Result<base::Bytes> encodeProtobuf(const json::Value& value);
+EncodedValue encodeProtobuf(const json::Value& value);
+
+/// Returns the other keys and values that encode to the same bytes as `field`, which is a member of
+/// a message.
+std::vector<json::Value> listProtobufFieldReadings(const json::Value& field);
 
 }  // namespace swimscope::app_protocols

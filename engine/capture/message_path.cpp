@@ -13,6 +13,26 @@ namespace {
 /// Sorted by bytes.
 using MemberNames = std::vector<std::string_view>;
 
+base::Duration findPathStart(std::span<const CapturedCopy> copies) {
+    return std::min(copies.front().elapsed, base::Duration());
+}
+
+/// Names the senders, and puts them in the order of their first copies.
+void describeSenders(const CapturedCluster& cluster, std::span<const CapturedCopy> copies,
+                     events::MessageRecord& message) {
+    std::map<base::Endpoint, base::Duration> firstCopies;
+    for (const CapturedCopy& copy : copies) {
+        firstCopies.try_emplace(copy.from, copy.elapsed - findPathStart(copies));
+    }
+    for (events::CopySender& sender : message.senders) {
+        sender.node = cluster.findName(sender.address);
+        if (const auto first = firstCopies.find(sender.address); first != firstCopies.end()) {
+            sender.elapsed = first->second;
+        }
+    }
+    std::ranges::stable_sort(message.senders, {}, &events::CopySender::elapsed);
+}
+
 void addTransmissions(const CapturedCluster& cluster, std::span<const CapturedCopy> copies,
                       events::MessageRecord& message) {
     const auto describe = [&cluster](const base::Endpoint& address) {
@@ -23,8 +43,8 @@ void addTransmissions(const CapturedCluster& cluster, std::span<const CapturedCo
     message.transmissions.reserve(copies.size());
     std::set<std::string_view> reached;
     for (const CapturedCopy& copy : copies) {
-        message.transmissions.push_back(
-            {copy.elapsed, describe(copy.from), describe(copy.to), copy.isTcp});
+        message.transmissions.push_back({copy.elapsed - findPathStart(copies), describe(copy.from),
+                                         describe(copy.to), copy.isTcp});
         events::Transmission& added = message.transmissions.back();
         added.isFirstCopy =
             added.to != message.transmissions.front().from && reached.insert(added.to).second;
@@ -105,9 +125,7 @@ void addUnknownRecipients(const MemberNames& members, events::MessageRecord& mes
 
 void addMessagePath(const CapturedCluster& cluster, std::span<const CapturedCopy> copies,
                     events::MessageRecord& message) {
-    for (events::CopySender& sender : message.senders) {
-        sender.node = cluster.findName(sender.address);
-    }
+    describeSenders(cluster, copies, message);
     addTransmissions(cluster, copies, message);
     const bool isTcp = copies.front().isTcp;
     if (!isTcp) {

@@ -12,6 +12,7 @@ namespace swimscope::capture {
 
 /// One captured packet with a copy of a message. The session's own end is empty.
 struct CapturedCopy {
+    /// Time since events::MessageRecord::time. Negative if a later copy was reported first.
     base::Duration elapsed{};
     base::Endpoint from{};
     base::Endpoint to{};
@@ -31,8 +32,9 @@ struct CapturedCluster {
     std::function<base::Phrase()> findCaveat;
 };
 
-/// Adds the transmissions and their evidence to `message`, and names its senders. `copies` must not
-/// be empty. A packet proves only that a copy was sent, so it never confirms a node.
+/// Adds the transmissions and their evidence to `message`, and names its senders. `copies` must be
+/// sorted by time and not be empty. A packet proves only that a copy was sent, so it never confirms
+/// a node.
 void addMessagePath(const CapturedCluster& cluster, std::span<const CapturedCopy> copies,
                     events::MessageRecord& message);
 

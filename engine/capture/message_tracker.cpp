@@ -174,7 +174,7 @@ MessageTracker::Message* MessageTracker::findByHash(std::size_t hash) {
 
 MessageTracker::Message* MessageTracker::findForReceivedCopy(std::size_t hash) {
     Message* message = findByHash(hash);
-    if (!message || !message->path.empty()) {
+    if (!message || seesTransmissions()) {
         return message;
     }
     const bool isDirectSend =
@@ -256,8 +256,14 @@ void MessageTracker::addToPath(Message& message, const Packet& packet) {
             return;
         }
     }
-    message.path.push_back(
-        {measureElapsed(message.record, packet.time), packet.from, packet.to, packet.isTcp});
+    // A pipe delivers the packets of peers later than the session's own. A larger step back is a
+    // jump of the capturing host's clock.
+    base::Duration elapsed = packet.time - message.record.time;
+    if (elapsed < -kCopyWindow && !message.path.empty()) {
+        elapsed = message.path.back().elapsed;
+    }
+    message.path.insert(std::ranges::upper_bound(message.path, elapsed, {}, &CapturedCopy::elapsed),
+                        {elapsed, packet.from, packet.to, packet.isTcp});
     // The vector can have twice the capacity.
     charge(message, 2 * sizeof(CapturedCopy));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <list>
 #include <optional>
@@ -28,8 +29,8 @@ events::MessageId makeMessageId(events::MessageId previous, base::WallTime time)
 /// Grouping:
 ///  - Each TCP message has its own record.
 ///  - Each send of the session starts a record, which takes the later UDP copies of its bytes.
-///  After
-///    a direct send, received bytes start their own record, unless the transmissions are visible.
+///    Unless the transmissions are visible, a TCP send takes none, and received bytes start their
+///    own record after a direct UDP send.
 ///  - Other UDP messages with equal bytes share a record.
 ///
 /// A record is open until no copy has come for kCopyWindow. Beyond the memory limit, the record
@@ -52,8 +53,12 @@ public:
     MessageTracker(const MessageTracker&) = delete;
 
     /// Required for addPacket(). Addresses become names only when a record is taken, because a name
-    /// can appear later than the message.
-    void setCluster(CapturedCluster cluster) { m_cluster = std::move(cluster); }
+    /// can appear later than the message. Paths need more memory, so the limit rises.
+    void setCluster(CapturedCluster cluster) {
+        m_cluster = std::move(cluster);
+        m_maxBytes = std::max(m_maxBytes, kMaxCapturedMessageBytes);
+    }
+    bool seesTransmissions() const { return static_cast<bool>(m_cluster.findName); }
     /// Sets the product that decodes the records that are taken from then on.
     void setProduct(const diagnosis::Product& product) { m_product = &product; }
 
@@ -136,7 +141,7 @@ private:
     /// Returns null if the record equals the last one.
     events::MessageRef publish(Message& message);
 
-    const std::size_t m_maxBytes;
+    std::size_t m_maxBytes;
     CapturedCluster m_cluster;
     const diagnosis::Product* m_product = nullptr;
     /// The time of the last expire().

@@ -161,6 +161,34 @@ void appendValue(std::string& out, const Value& value, Layout layout, std::size_
     out += isObject ? '}' : ']';
 }
 
+/// Returns the offset of the first token from `position` on, and moves `position` behind it. Skips
+/// separators and closing brackets.
+std::size_t takeToken(std::string_view document, std::size_t& position) {
+    constexpr std::string_view kSeparators = " \t\r\n,:]}";
+    const std::size_t start = document.find_first_not_of(kSeparators, position);
+    position = start + 1;
+    if (document[start] == '"') {
+        while (document[position] != '"') {
+            position += document[position] == '\\' ? 2 : 1;
+        }
+        ++position;
+    } else if (document[start] != '{' && document[start] != '[') {
+        position = document.find_first_of(kSeparators, start);
+    }
+    return start;
+}
+
+void locateChildren(std::string_view document, std::size_t& position, Value& parent,
+                    std::vector<LocatedValue>& values) {
+    for (Value& child : parent.children) {
+        values.push_back({&child, takeToken(document, position)});
+        if (parent.type == Type::Object) {
+            takeToken(document, position);
+        }
+        locateChildren(document, position, child, values);
+    }
+}
+
 }  // namespace
 
 void Value::add(std::string name, Value value) {
@@ -224,6 +252,14 @@ ParseResult parseStrictly(std::string_view document, std::size_t maxDepth) {
         return {.errorOffset = builder.errorOffset()};
     }
     return {.value = builder.take()};
+}
+
+std::vector<LocatedValue> locateValues(std::string_view document, Value& root) {
+    constexpr std::string_view kByteOrderMark = "\ufeff";
+    std::size_t position = document.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0;
+    std::vector<LocatedValue> values{{&root, takeToken(document, position)}};
+    locateChildren(document, position, root, values);
+    return values;
 }
 
 void appendString(std::string& out, std::string_view text) {

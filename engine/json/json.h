@@ -56,6 +56,14 @@ struct ParseResult {
 /// Like parse(), for user input: rejects invalid UTF-8 and locates the error.
 ParseResult parseStrictly(std::string_view document, std::size_t maxDepth);
 
+struct LocatedValue {
+    Value* value = nullptr;
+    /// The byte offset of the value, or of its key in an object.
+    std::size_t offset = 0;
+};
+/// Returns all values in the order of `document`. `root` must be its result of parseStrictly().
+std::vector<LocatedValue> locateValues(std::string_view document, Value& root);
+
 enum class Layout : std::uint8_t {
     Compact,
     /// One value per line, indented by two spaces per level for up to 12 levels.

@@ -66,6 +66,7 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     io::StateMachine& machine;
     std::function<void(base::Instant)> onDrained;
     std::function<bool()> acceptCondition;
+    std::function<void(const base::Endpoint&)> connectHandler;
     TimerSet deadlineTimer;
     TimerSet drainTimer;
     std::optional<base::Instant> armed;
@@ -88,6 +89,9 @@ void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
 
 void Driver::Impl::onStreamOpened(io::ExchangeId id) {
     const base::Instant now = loop.now();
+    if (connectHandler) {
+        connectHandler(tcpChannel.findLocalAddress(id));
+    }
     machine.streamOpened(now, id);
     drainAndArmTimer(now);
 }
@@ -228,6 +232,10 @@ Driver::~Driver() = default;
 
 void Driver::setAcceptCondition(std::function<bool()> condition) {
     m_impl->acceptCondition = std::move(condition);
+}
+
+void Driver::setConnectHandler(std::function<void(const base::Endpoint& source)> handler) {
+    m_impl->connectHandler = std::move(handler);
 }
 
 void Driver::start() {

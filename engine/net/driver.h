@@ -29,6 +29,8 @@ public:
     /// Applies backpressure: while `condition` returns false, new TCP connections wait in the
     /// kernel's listen queue. While one is waiting, `condition` is called at least once per second.
     void setAcceptCondition(std::function<bool()> condition);
+    /// Sets a function that receives the local address of each established outbound stream.
+    void setConnectHandler(std::function<void(const base::Endpoint& source)> handler);
     /// Starts receiving.
     void start();
     /// Performs pending actions and re-arms the timer. Call after using the state machine directly,

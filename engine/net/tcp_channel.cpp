@@ -268,6 +268,10 @@ bool TcpChannel::hasOutboundStream(const base::Endpoint& from) const {
     });
 }
 
+base::Endpoint TcpChannel::findLocalAddress(io::ExchangeId id) const {
+    return fromAsio(m_state->streams.at(id)->localEndpoint());
+}
+
 bool TcpChannel::isIdle() const {
     return m_state->streams.empty();
 }

@@ -60,6 +60,8 @@ public:
     void close(io::ExchangeId id);
     /// Returns true if an outbound stream has the local address `from`.
     bool hasOutboundStream(const base::Endpoint& from) const;
+    /// Returns the local address of an open stream.
+    base::Endpoint findLocalAddress(io::ExchangeId id) const;
     /// Returns true if no stream is open, flushing or lingering.
     bool isIdle() const;
 

@@ -77,8 +77,9 @@ struct BroadcastCommand {
     base::Bytes payload;
     std::string contentType = "text/plain";
     /// Wraps the payload in the Swimscope envelope (see SendCommand). The envelope allows Swimscope
-    /// nodes to retransmit the broadcast and to discard duplicates.
-    bool envelope = false;
+    /// nodes to retransmit the broadcast and to discard duplicates. If unset, the envelope is used
+    /// if all peers are Swimscope nodes.
+    std::optional<bool> envelope = false;
 };
 /// A Serf user event. In a Consul cluster it is encoded in Consul's envelope.
 struct UserEventCommand {

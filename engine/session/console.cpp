@@ -1,16 +1,17 @@
 #include "engine/session/console.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
-#include "engine/app_protocols/payload_source.h"
 #include "engine/base/duration_parser.h"
 #include "engine/base/key_parser.h"
 #include "engine/base/seed.h"
 #include "engine/base/text_list.h"
 #include "engine/session/console_tokenizer.h"
 #include "engine/session/limits.h"
+#include "engine/session/payload_options.h"
 #include "engine/session/settings.h"
 
 namespace swimscope::session {
@@ -23,18 +24,6 @@ ConsoleLine toConsoleLine(SessionCommand command) {
     return ConsoleLine(std::move(command));
 }
 
-/// Options of `send` and `broadcast`. They may appear in any order before the first positional
-/// argument.
-struct SendOptions {
-    bool bestEffort = false;
-    bool envelope = false;
-    app_protocols::PayloadOptions payload;
-
-    const char* contentType() const {
-        return payload.isPlainText() ? "text/plain" : "application/octet-stream";
-    }
-};
-
 /// Returns the error for an unknown option, so that a mistyped option is not sent as part of the
 /// message.
 base::Error makeOptionError(Arguments& arguments) {
@@ -44,26 +33,47 @@ base::Error makeOptionError(Arguments& arguments) {
                      base::truncateText(arguments.takeNext(), kMaxQuotedLength))};
 }
 
-base::Result<SendOptions> takeOptions(Arguments& arguments, bool isUnicast) {
-    const auto& names = app_protocols::PayloadOptions::kNames;
+/// Consumes the options before the first operand, in any order. `takeOther` consumes one option of
+/// the command itself, or returns false.
+base::Result<PayloadOptions> takeOptions(Arguments& arguments,
+                                         const std::function<bool()>& takeOther) {
     const auto takeName = [&arguments](std::string_view name) { return arguments.takeIf(name); };
-    SendOptions options;
+    PayloadOptions options;
     while (arguments.isNextOption()) {
-        if (isUnicast && takeName("--udp")) {
-            options.bestEffort = true;
-        } else if (takeName("--envelope")) {
-            options.envelope = true;
-        } else if (const auto name = std::ranges::find_if(names, takeName);
-                   name != std::end(names)) {
+        const auto name = std::ranges::find_if(PayloadOptions::kNames, takeName);
+        if (name != std::end(PayloadOptions::kNames)) {
             const std::string value = arguments.empty() ? std::string() : arguments.takeNext();
-            if (const base::Status status = options.payload.set(*name, value); !status) {
+            if (const base::Status status = options.set(*name, value); !status) {
                 return base::Error{status.error()};
             }
-        } else {
+        } else if (!takeOther()) {
             return makeOptionError(arguments);
         }
     }
     return options;
+}
+
+/// Sets `target` to `value` if the next word is `name`.
+bool takeFlag(Arguments& arguments, std::string_view name, auto& target, bool value = true) {
+    const bool isNext = arguments.takeIf(name);
+    if (isNext) {
+        target = value;
+    }
+    return isNext;
+}
+
+/// Encodes the rest of the line, if any, into `payload`, which is part of `command`.
+template <typename Command>
+ParseResult finishWithPayload(Arguments& arguments, const PayloadOptions& options, Command& command,
+                              base::Bytes& payload) {
+    if (!arguments.empty()) {
+        auto encoded = options.encode(arguments.takeRestOfLine());
+        if (!encoded) {
+            return base::Error{encoded.error()};
+        }
+        payload = std::move(encoded->bytes);
+    }
+    return toConsoleLine(std::move(command));
 }
 
 template <typename Command>
@@ -107,99 +117,95 @@ ParseResult parseMode(Arguments& arguments) {
 }
 
 ParseResult parseSend(Arguments& arguments) {
-    const auto options = takeOptions(arguments, /*isUnicast=*/true);
+    SendCommand send;
+    const auto options = takeOptions(arguments, [&] {
+        return takeFlag(arguments, "--udp", send.reliable, false) ||
+               takeFlag(arguments, "--envelope", send.envelope);
+    });
     if (!options) {
         return base::Error{options.error()};
     }
     if (arguments.remaining() < 2) {
-        return base::Error{
-            base::phrase("Usage: send [--udp] [--envelope] [--format F] [--type-byte N] "
-                         "[--sample HEX] NODE TEXT")};
+        return base::Error{base::phrase("Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT")};
     }
-    SendCommand send;
     send.node = arguments.takeNext();
-    auto payload = options->payload.encode(arguments.takeRestOfLine());
-    if (!payload) {
-        return base::Error{payload.error()};
-    }
-    send.payload = *std::move(payload);
     send.contentType = options->contentType();
-    send.reliable = !options->bestEffort;
-    send.envelope = options->envelope;
-    return toConsoleLine(std::move(send));
+    return finishWithPayload(arguments, *options, send, send.payload);
 }
 
 ParseResult parseBroadcast(Arguments& arguments) {
-    const auto options = takeOptions(arguments, /*isUnicast=*/false);
+    BroadcastCommand broadcast;
+    broadcast.envelope.reset();
+    const auto options = takeOptions(arguments, [&] {
+        return takeFlag(arguments, "--envelope", broadcast.envelope) ||
+               takeFlag(arguments, "--no-envelope", broadcast.envelope, false);
+    });
     if (!options) {
         return base::Error{options.error()};
     }
     if (arguments.empty()) {
-        return base::Error{base::phrase(
-            "Usage: broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT")};
+        return base::Error{
+            base::phrase("Usage: broadcast [--envelope | --no-envelope] [ENCODING] TEXT")};
     }
-    auto payload = options->payload.encode(arguments.takeRestOfLine());
-    if (!payload) {
-        return base::Error{payload.error()};
-    }
-    BroadcastCommand broadcast;
-    broadcast.payload = *std::move(payload);
     broadcast.contentType = options->contentType();
-    broadcast.envelope = options->envelope;
-    return toConsoleLine(std::move(broadcast));
+    return finishWithPayload(arguments, *options, broadcast, broadcast.payload);
 }
 
 ParseResult parseEvent(Arguments& arguments) {
     UserEventCommand event;
-    event.coalesce = arguments.takeIf("--coalesce");
-    if (arguments.isNextOption()) {
-        return makeOptionError(arguments);
+    const auto options =
+        takeOptions(arguments, [&] { return takeFlag(arguments, "--coalesce", event.coalesce); });
+    if (!options) {
+        return base::Error{options.error()};
     }
     if (arguments.empty()) {
-        return base::Error{base::phrase("Usage: event [--coalesce] NAME [PAYLOAD]")};
+        return base::Error{base::phrase("Usage: event [--coalesce] [ENCODING] NAME [PAYLOAD]")};
     }
     event.name = arguments.takeNext();
-    if (!arguments.empty()) {
-        event.payload = base::toBytes(std::string_view(arguments.takeRestOfLine()));
+    return finishWithPayload(arguments, *options, event, event.payload);
+}
+
+/// Returns false if the value of the option is invalid.
+bool applyQueryOption(std::string_view name, const std::string& value,
+                      app_protocols::UserQuery& query) {
+    if (name == "--node") {
+        query.nodes.push_back(value);
+        return true;
     }
-    return toConsoleLine(std::move(event));
+    if (name == "--tag") {
+        const std::size_t equals = value.find('=');
+        query.tags[value.substr(0, equals)] = value.substr(equals + 1);
+        return equals != std::string::npos && equals > 0;
+    }
+    const auto timeout = base::parseDuration(value);
+    query.timeout = timeout.value_or(query.timeout);
+    return timeout.has_value();
 }
 
 ParseResult parseQuery(Arguments& arguments) {
-    const base::Error usage{base::phrase(
-        "Usage: query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]")};
-    app_protocols::UserQuery query;
-    while (arguments.isNextOption()) {
-        if (arguments.remaining() < 2) {
-            return usage;
-        }
-        if (arguments.takeIf("--node")) {
-            query.nodes.push_back(arguments.takeNext());
-        } else if (arguments.takeIf("--tag")) {
-            const std::string pair = arguments.takeNext();
-            const std::size_t equals = pair.find('=');
-            if (equals == std::string::npos || equals == 0) {
-                return usage;
+    QueryCommand command;
+    bool isValid = true;
+    const auto options = takeOptions(arguments, [&] {
+        for (const std::string_view name : {"--node", "--tag", "--timeout"}) {
+            if (arguments.takeIf(name)) {
+                if (arguments.empty() ||
+                    !applyQueryOption(name, arguments.takeNext(), command.query)) {
+                    isValid = false;
+                }
+                return true;
             }
-            query.tags[pair.substr(0, equals)] = pair.substr(equals + 1);
-        } else if (arguments.takeIf("--timeout")) {
-            const auto timeout = base::parseDuration(arguments.takeNext());
-            if (!timeout) {
-                return usage;
-            }
-            query.timeout = *timeout;
-        } else {
-            return makeOptionError(arguments);
         }
+        return false;
+    });
+    if (!options) {
+        return base::Error{options.error()};
     }
-    if (arguments.empty()) {
-        return usage;
+    if (!isValid || arguments.empty()) {
+        return base::Error{base::phrase(
+            "Usage: query [--node NODE]... [--tag KEY=VALUE]... [--timeout TIME] NAME [PAYLOAD]")};
     }
-    query.name = arguments.takeNext();
-    if (!arguments.empty()) {
-        query.payload = base::toBytes(std::string_view(arguments.takeRestOfLine()));
-    }
-    return toConsoleLine(QueryCommand{std::move(query)});
+    command.query.name = arguments.takeNext();
+    return finishWithPayload(arguments, *options, command, command.query.payload);
 }
 
 ParseResult parsePing(Arguments& arguments) {
@@ -230,11 +236,12 @@ ParseResult parseConnectivity(Arguments& arguments) {
 
 ParseResult parseMeta(Arguments& arguments) {
     SetMetaCommand set;
-    set.confirmed = arguments.isNextOption() && arguments.takeIf("--yes");
-    if (!arguments.empty()) {
-        set.meta = base::toBytes(std::string_view(arguments.takeRestOfLine()));
+    const auto options =
+        takeOptions(arguments, [&] { return takeFlag(arguments, "--yes", set.confirmed); });
+    if (!options) {
+        return base::Error{options.error()};
     }
-    return toConsoleLine(std::move(set));
+    return finishWithPayload(arguments, *options, set, set.meta);
 }
 
 ParseResult parseTag(Arguments& arguments) {
@@ -365,22 +372,23 @@ const std::vector<CommandSpec>& commandSpecs() {
                       "TCP only, and join becomes a cluster member."),
          parseMode},
         {"leave", "leave", base::phrase("Leave the cluster gracefully."), parseLeave},
-        {"send", "send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT",
+        {"send", "send [--udp] [--envelope] [ENCODING] NODE TEXT",
          base::phrase(
-             "Send TEXT unchanged over TCP, or over UDP with --udp. --envelope adds the "
-             "sender, "
-             "the time and an ID, which only Swimscope nodes decode. To keep leading or trailing "
-             "whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes "
-             "a quote "
-             "or a backslash. F is text, hex, json, msgpack, protobuf or gob, and the last "
-             "three are written as JSON. --type-byte puts a byte before the payload, and --sample "
-             "takes the format and the types from a received payload."),
+             "Send TEXT over TCP, or over UDP with --udp. --envelope adds the sender, the time and "
+             "an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, "
+             "put "
+             "the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a "
+             "backslash. ENCODING, also for query, is any of --format F, --type-byte N and "
+             "--sample "
+             "HEX. F is text, hex, json, msgpack, protobuf or gob, and the last three are written "
+             "as JSON. --type-byte puts a byte before the payload, and --sample takes the format "
+             "and the types from a received payload."),
          parseSend, true},
-        {"broadcast", "broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT",
-         base::phrase("Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also "
-                      "retransmit it."),
+        {"broadcast", "broadcast [--envelope | --no-envelope] [ENCODING] TEXT",
+         base::phrase("Broadcast TEXT by gossip. Swimscope nodes relay it only in the envelope, "
+                      "which is the default if all peers are Swimscope nodes."),
          parseBroadcast},
-        {"event", "event [--coalesce] NAME [PAYLOAD]",
+        {"event", "event [--coalesce] [ENCODING] NAME [PAYLOAD]",
          base::phrase("Send a Serf user event, in Consul's envelope if the cluster runs Consul. "
                       "With --coalesce, "
                       "Serf handlers receive only the last of several events with this name."),
@@ -394,7 +402,7 @@ const std::vector<CommandSpec>& commandSpecs() {
          base::phrase("Ping a node and show the round-trip time. Give an address if the node is "
                       "not listed."),
          parsePing, true},
-        {"meta", "meta [--yes] [TEXT]",
+        {"meta", "meta [--yes] [ENCODING] [TEXT]",
          base::phrase("Send TEXT unchanged as the metadata. Omit TEXT to restore the default."),
          parseMeta},
         {"tag", "tag [--yes] KEY=VALUE ...",
@@ -496,12 +504,12 @@ std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidat
 std::vector<std::string> commandOptions(std::string_view command) {
     static const std::map<std::string_view, std::vector<std::string>> kOptions{
         {"send", {"--envelope", "--format", "--sample", "--type-byte", "--udp"}},
-        {"broadcast", {"--envelope", "--format", "--sample", "--type-byte"}},
-        {"event", {"--coalesce"}},
-        {"query", {"--node", "--tag", "--timeout"}},
+        {"broadcast", {"--envelope", "--format", "--no-envelope", "--sample", "--type-byte"}},
+        {"event", {"--coalesce", "--format", "--sample", "--type-byte"}},
+        {"query", {"--format", "--node", "--sample", "--tag", "--timeout", "--type-byte"}},
         {"acknowledge", {"--undo"}},
         {"connectivity", {"--yes"}},
-        {"meta", {"--yes"}},
+        {"meta", {"--format", "--sample", "--type-byte", "--yes"}},
         {"tag", {"--yes"}},
         {"verify", {"both", "incoming", "off", "on", "outgoing"}},
         {"mode", {"join", "observe", "observe-tcp"}},

@@ -167,12 +167,14 @@ inline constexpr base::Duration kDemoStartTimeout = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDemoGuests = 32;
 /// A demo node ignores a larger application state.
 inline constexpr std::size_t kMaxDemoStateBytes = 4096;
-/// Maximum memory of the demo's packets that wait for the session.
-inline constexpr std::size_t kMaxDemoTrafficBytes = 2u << 20;
+/// Maximum memory of the packets between other nodes that wait for the session.
+inline constexpr std::size_t kMaxPeerTrafficBytes = 2u << 20;
 /// Interval at which a session takes those packets.
-inline constexpr base::Duration kDemoTrafficInterval = std::chrono::milliseconds(100);
-/// Number of unanswered link tests whose packets a demo session labels as measurements.
-inline constexpr std::size_t kMaxDemoLinkTests = 1024;
+inline constexpr base::Duration kPeerTrafficInterval = std::chrono::milliseconds(100);
+/// Time for which a capture can still deliver the packets of a closed socket.
+inline constexpr base::Duration kOwnSocketRetention = std::chrono::seconds(15);
+/// Number of unanswered link tests whose captured packets a session labels as measurements.
+inline constexpr std::size_t kMaxCapturedLinkTests = 1024;
 /// Number of raw broadcasts that the demo cluster recognizes as already relayed.
 inline constexpr std::size_t kMaxDemoBroadcasts = 4096;
 /// Limits of FaultInjector. Peers time out long before their connection is the oldest of this many.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -79,6 +80,9 @@ struct LiveSettings {
     std::uint32_t expectedNodes = 0;
     /// The HTTP API from which the leader of Consul or Nomad is read; see RaftMonitor.
     std::string raftApi = kRaftApiAuto;
+    /// A FIFO, or "-" for standard input, with a pcap stream of the packets between other nodes.
+    /// Empty for none. Requires a DirectSource.
+    std::string capture;
     /// If set, the session is recorded on this host, and restores the nodes and findings of the
     /// file that it continues. After a storage error, the session emits a warning and records in
     /// memory.
@@ -169,6 +173,11 @@ base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();
+
+/// Returns the shell command that starts the GUI with this connection and a live capture of
+/// `ports`. Empty if the session has a capture or cannot have one. Contains no key.
+std::string formatCaptureCommand(const LiveSettings& settings,
+                                 const std::set<std::uint16_t>& ports);
 
 /// Returns what a session with `settings` provides. A FileSource counts as a recording.
 events::Capabilities findCapabilities(const LiveSettings& settings);

@@ -18,7 +18,7 @@ std::optional<events::MessageRecord> describeSentMessage(swim::CommandId id,
         payload = send->payload;
     } else if (const auto* broadcast = std::get_if<BroadcastCommand>(&command)) {
         sent.delivery = Delivery::Broadcast;
-        header.hasEnvelope = broadcast->envelope;
+        header.hasEnvelope = broadcast->envelope.value_or(false);
         payload = broadcast->payload;
     } else if (const auto* event = std::get_if<UserEventCommand>(&command)) {
         sent.delivery = Delivery::UserEvent;

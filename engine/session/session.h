@@ -27,7 +27,7 @@ class EntrySink;
 
 namespace swimscope::session {
 
-class DemoTraffic;
+class PeerTraffic;
 
 /// A connection to a cluster. It runs its own engine thread, accepts commands and produces
 /// a feed. Any thread may call its methods, but only one thread may use a given session. Only the
@@ -58,9 +58,9 @@ struct SessionContext {
     std::shared_ptr<recording::EntrySink> entrySink{};
     /// If set, receives the engine's traffic while it is enabled. An attached session has none.
     std::shared_ptr<capture::PacketQueue> packets{};
-    /// See DemoCluster::traffic(). If set together with `packets`, the session also captures that
-    /// traffic and lists the transmissions of each message.
-    std::shared_ptr<DemoTraffic> demoTraffic{};
+    /// The packets between other nodes, with which the session lists the transmissions of each
+    /// message; see DemoCluster::traffic(). If unset, the session opens LiveSettings::capture.
+    std::shared_ptr<PeerTraffic> peerTraffic{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
     /// The pods of a KubeSource when a remote engine starts. They replace the seeds.

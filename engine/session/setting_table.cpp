@@ -41,6 +41,8 @@ constexpr unsigned kService = toBit(SettingRoute::Service);
 constexpr unsigned kProfile = toBit(SettingRoute::Profile);
 constexpr unsigned kRemote = toBit(SettingRoute::Remote);
 constexpr unsigned kCli = kNode | kPoll | kStatus | kSend;
+/// `send` joins for a broadcast or a user event.
+constexpr unsigned kJoiningCli = kNode | kSend;
 constexpr unsigned kEveryRoute = kCli | kGui | kService | kProfile | kRemote;
 
 // The kinds of sources. An attachment through a command is a kind of its own.
@@ -539,7 +541,7 @@ std::vector<Setting> makeRows() {
          "configuration file"},
         {"label", bindField(&S::label, text), kEveryRoute | kReplay, kEngines | kFile, "TEXT",
          "Set the cluster label (default: none)"},
-        {"app", bindField(&S::app, applications), kEveryRoute, kEngines,
+        {"app", bindField(&S::app, applications), kEveryRoute | kReplay, kEngines | kFile,
          products::all().formatApplications(),
          "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir and Tempo "
          "(default: auto)"},
@@ -556,6 +558,9 @@ std::vector<Setting> makeRows() {
          "1|2|3|4|5", "Set the memberlist protocol version (default: 2)"},
         {"dns_config", bindField(&S::dnsConfig, TextFormat{Type::Path}), kCli | kService | kRemote,
          kEngines, "FILE", "Read the DNS server from this file (default: /etc/resolv.conf)"},
+        {"capture", bindField(&S::capture, requiredText), kNode | kStatus | kGui, kDirect, "FIFO|-",
+         "Show the path of each message, from this output of 'tcpdump -U -w -' (default: only "
+         "Swimscope's own packets)"},
 
         // Polling
         {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote, kEngines},
@@ -582,30 +587,30 @@ std::vector<Setting> makeRows() {
         {"auto_start", bindField(&S::autoStart, flag), kRemote, kEngines},
 
         // The local node
-        {"name", bindField(&S::name, text), kNode | kGui | kProfile | kRemote, kEngines, "NODE",
-         "Set the local node's name (default: swimscope-HOST)"},
+        {"name", bindField(&S::name, text), kJoiningCli | kGui | kProfile | kRemote, kEngines,
+         "NODE", "Set the local node's name (default: swimscope-HOST)"},
         {"timing", bindField(&S::timing, timings), kNode | kGui | kProfile | kRemote, kEngines,
          "auto|lan|wan|local",
          "Set the timing preset, which should match the cluster's (default: auto, as measured in "
          "Observe mode and otherwise lan)"},
-        {"tags", bindList<TagFormat::Tag>(&S::tags, TagFormat{}), kNode | kGui | kProfile | kRemote,
-         kEngines, "KEY=VALUE", "Add a tag; repeatable. The tag swimscope=VERSION is always added",
-         "--tag"},
-        {"meta", bindOptionalBytes(&S::meta), kNode | kGui | kProfile | kRemote, kEngines, "TEXT",
-         "Send this metadata unchanged instead of tags (default: swimscope=VERSION)"},
+        {"tags", bindList<TagFormat::Tag>(&S::tags, TagFormat{}),
+         kJoiningCli | kGui | kProfile | kRemote, kEngines, "KEY=VALUE",
+         "Add a tag; repeatable. The tag swimscope=VERSION is always added", "--tag"},
+        {"meta", bindOptionalBytes(&S::meta), kJoiningCli | kGui | kProfile | kRemote, kEngines,
+         "TEXT", "Send this metadata unchanged instead of tags (default: swimscope=VERSION)"},
         {"merge", bindField(&S::allowMerge, flag), kNode | kGui | kRemote, kEngines, "",
          "Join even if the seeds belong to separate clusters, which merges them"},
         {"accepted_risks", bindList<Risk>(&S::acceptedRisks, risks), kRemote, kEngines},
         {"accepted_fields", bindList<std::string>(&S::acceptedFields, TextFormat{}), kRemote,
          kEngines},
         {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote, kEngines},
-        {"reuse_name", bindRiskFlag({Risk::NameReuse}), kNode, kEngines, "",
+        {"reuse_name", bindRiskFlag({Risk::NameReuse}), kJoiningCli, kEngines, "",
          "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},
-        {"force", bindRiskFlag(forcedRisks), kNode, kEngines, "",
+        {"force", bindRiskFlag(forcedRisks), kJoiningCli, kEngines, "",
          "Join without asking, even if the application is unknown or may be harmed"},
         {"allow_server_tags", bindField(&S::allowServerTags, flag), kNode | kRemote, kEngines, "",
          "Allow role=consul and role=nomad, which make agents treat the local node as a server"},
-        {"ack_payload", bindOptionalBytes(&S::ackPayload), kNode | kRemote, kEngines, "TEXT",
+        {"ack_payload", bindOptionalBytes(&S::ackPayload), kJoiningCli | kRemote, kEngines, "TEXT",
          "Send this payload in acks to a plain memberlist program (default: empty, or a minimal "
          "object if the nodes use JSON or msgpack)"},
         {"allow", bindList<std::string>(&S::allow, text), kNode | kRemote, kEngines,

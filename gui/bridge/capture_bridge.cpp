@@ -83,7 +83,8 @@ void CaptureBridge::open(const ConnectionSettings& settings) {
     setSecurity(settings);
     m_timer.start(kCaptureBatchInterval);
     try {
-        m_thread = std::thread(&CaptureBridge::read, this, path, std::ref(*m_channel));
+        m_thread =
+            std::thread(&CaptureBridge::read, this, path, settings.app, std::ref(*m_channel));
     } catch (const std::system_error& error) {
         m_channel->batch.summary.isFinished = true;
         m_channel->batch.summary.notice = {capture::CaptureNotice::Kind::Unreadable,
@@ -115,7 +116,8 @@ void CaptureBridge::close() {
     m_state = State::Closed;
 }
 
-void CaptureBridge::read(const std::string& path, Channel& channel) {
+void CaptureBridge::read(const std::string& path, const std::string& application,
+                         Channel& channel) {
     std::optional<capture::CaptureReader> reader;
     const auto applySecurity = [&] {
         const std::lock_guard lock(channel.mutex);
@@ -140,6 +142,7 @@ void CaptureBridge::read(const std::string& path, Channel& channel) {
         return channel.target == State::Closed;
     });
     applySecurity();
+    reader->setApplication(application);
     reader->read(path);
 }
 

@@ -48,7 +48,7 @@ private:
     struct Channel;
 
     /// Runs on the thread.
-    void read(const std::string& path, Channel& channel);
+    void read(const std::string& path, const std::string& application, Channel& channel);
     void emitPendingStep();
 
     State m_state = State::Closed;

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "engine/capture/packet_queue.h"
+#include "engine/session/live/traffic/peer_traffic.h"
 #include "engine/session/settings.h"
 #include "gui/bridge/background_task.h"
 #include "gui/bridge/settings_mapping.h"
@@ -53,7 +54,7 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     }
     return session::startLive(*std::move(mapped), ignoreWakeUp,
                               {.packets = settings.packets,
-                               .demoTraffic = settings.demoTraffic,
+                               .peerTraffic = settings.peerTraffic,
                                .askpassEnvironment = settings.askpassEnvironment});
 }
 
@@ -201,7 +202,19 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         demo = *std::move(cluster);
         static_cast<session::LiveSettings&>(settings) = demo->sessionSettings(settings);
     }
-    settings.demoTraffic = demo ? demo->traffic() : nullptr;
+    settings.peerTraffic = demo ? demo->traffic() : nullptr;
+    if (!settings.capture.empty()) {
+        if (!m_pipeTraffic) {
+            auto traffic = session::PeerTraffic::readPipe(settings.capture);
+            if (!traffic) {
+                return translatePhrase(traffic.error().phrase());
+            }
+            m_pipeTraffic = *std::move(traffic);
+        }
+        // Discards the packets from before this session.
+        m_pipeTraffic->take();
+        settings.peerTraffic = m_pipeTraffic;
+    }
     settings.recording = m_recorder.makeSettings(settings);
     auto session = m_factory(settings);
     if (!session) {

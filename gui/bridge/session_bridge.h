@@ -182,6 +182,9 @@ private:
     DemoFactory m_demoFactory = session::DemoCluster::start;
     /// Outlives the session, so that the local node can leave gracefully.
     std::unique_ptr<session::DemoCluster> m_demoCluster;
+    /// The reader of session::LiveSettings::capture. It outlives a session, because a pipe cannot
+    /// be read again from its start.
+    std::shared_ptr<session::PeerTraffic> m_pipeTraffic;
     std::unique_ptr<session::Session> m_session;
     FeedBuffer m_feed;
     State m_state = State::Idle;

@@ -193,6 +193,32 @@ QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
     return TextFormat::escapeForDisplay(part.toStdString());
 }
 
+/// Like format(), but sorts the entries of a structured payload, or else the lines.
+QString PayloadView::formatSorted(const QByteArray& bytes, qsizetype start) const {
+    if (const auto json = m_formats[Json]->isChecked() ? formatSortedJson(bytes) : std::nullopt) {
+        return *json;
+    }
+    QStringList lines = format(bytes, start).split(u'\n');
+    lines.sort();
+    return lines.join(u'\n');
+}
+
+/// A Go program that ranges over a map lists equal entries in a random order. The order can also
+/// have a meaning, so the text states that it differs.
+QString PayloadView::formatDifferences(qsizetype start) const {
+    QString diff = formatLineDiff(format(*m_base, start), format(m_payload, start));
+    if (m_formats[Hex]->isChecked()) {
+        return diff;
+    }
+    const QString sorted =
+        formatLineDiff(formatSorted(*m_base, start), formatSorted(m_payload, start));
+    if (countChangedLines(sorted) >= countChangedLines(diff)) {
+        return diff;
+    }
+    return tr("The order of the entries differs, so they are compared after sorting.") + u'\n' +
+           sorted;
+}
+
 void PayloadView::showPayload() {
     QString text;
     bool isPartial = false;
@@ -205,7 +231,7 @@ void PayloadView::showPayload() {
             std::ranges::mismatch(std::as_const(m_payload), std::as_const(*m_base)).in1 -
             m_payload.cbegin();
         const qsizetype start = isPartial ? equal / kBlock * kBlock : 0;
-        text = formatLineDiff(format(*m_base, start), format(m_payload, start));
+        text = formatDifferences(start);
     } else {
         text = format(m_payload, 0);
     }

@@ -39,6 +39,8 @@ private:
     enum Format { Json, Text, Hex };
 
     QString format(const QByteArray& bytes, qsizetype start) const;
+    QString formatSorted(const QByteArray& bytes, qsizetype start) const;
+    QString formatDifferences(qsizetype start) const;
     void fitHexToWidth();
     void fitHeightToText();
     void showPayload();

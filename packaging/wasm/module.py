@@ -17,7 +17,8 @@ NATIVE_SOURCES = ("base/agent_config.cpp", "base/base64_groups.cpp", "base/key_f
                   "wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
-    "app_protocols": ("member_role.cpp", "msgpack_json.cpp", "tags.cpp", "serf/msgpack.cpp",
+    "app_protocols": ("json_scalars.cpp", "member_role.cpp", "msgpack_json.cpp", "tags.cpp",
+                      "serf/msgpack.cpp",
                       "serf/serf_address_lookup.cpp", "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
 }
 # Like the native build, this sets no floating-point option, which could change the traces.

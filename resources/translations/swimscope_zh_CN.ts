@@ -1858,10 +1858,6 @@
             <translation>模式无效：应为 observe、observe-tcp 或 join</translation>
         </message>
         <message>
-            <source>Usage: event [--coalesce] NAME [PAYLOAD]</source>
-            <translation>用法：event [--coalesce] NAME [PAYLOAD]</translation>
-        </message>
-        <message>
             <source>Usage: ping NODE [IP[:PORT]]</source>
             <translation>用法：ping NODE [IP[:PORT]]</translation>
         </message>
@@ -6680,14 +6676,6 @@
             <translation>如果该程序不将收到的广播重新入队，部分广播会丢失。</translation>
         </message>
         <message>
-            <source>The program&apos;s metadata has an unknown format, so the program may fail to parse that of the local node (CLI: --meta).</source>
-            <translation>该程序使用未知格式，可能无法解析本地节点的元数据。</translation>
-        </message>
-        <message>
-            <source>The program&apos;s ack payload has an unknown format, so the program may fail to parse that of the local node (CLI: --ack-payload).</source>
-            <translation>该程序使用未知格式，可能无法解析本地节点的应答载荷。</translation>
-        </message>
-        <message>
             <source>The local node shares the IP address {0} with {1}. A program that identifies peers by IP address may remove the wrong peer when Swimscope leaves.</source>
             <translation>本地节点与 {1} 共用 IP 地址 {0}。按 IP 地址识别节点的程序可能在 Swimscope 离开时误删其他节点。</translation>
         </message>
@@ -7880,10 +7868,6 @@
             <translation>JSON 无效（{0}）</translation>
         </message>
         <message>
-            <source>Invalid integer at {0}: expected at most 64 bits</source>
-            <translation>整数无效（{0}）：最多应为 64 位</translation>
-        </message>
-        <message>
             <source>Invalid type byte: expected a number from 0 to 255</source>
             <translation>类型字节无效：应为 0 到 255 的数字</translation>
         </message>
@@ -8620,10 +8604,6 @@
             <translation>正常离开集群。</translation>
         </message>
         <message>
-            <source>Broadcast TEXT unchanged by gossip. With --envelope, Swimscope nodes also retransmit it.</source>
-            <translation>通过 Gossip 原样广播 TEXT。指定 --envelope 时，Swimscope 节点还会重传该消息。</translation>
-        </message>
-        <message>
             <source>Send a Serf user event, in Consul&apos;s envelope if the cluster runs Consul. With --coalesce, Serf handlers receive only the last of several events with this name.</source>
             <translation>发送 Serf 用户事件；如果集群运行 Consul，则使用 Consul 的信封。指定 --coalesce 时，Serf 处理程序只接收多个同名事件中的最后一个。</translation>
         </message>
@@ -9292,10 +9272,6 @@
             <translation>缺少类型定义的 gob（推测）</translation>
         </message>
         <message>
-            <source>Invalid format: expected text, hex, json, msgpack, protobuf or gob</source>
-            <translation>格式无效：应为 text、hex、json、msgpack、protobuf 或 gob</translation>
-        </message>
-        <message>
             <source>Invalid sample: expected a JSON, msgpack, protobuf or gob payload in hex</source>
             <translation>样本无效：应为十六进制表示的 JSON、msgpack、protobuf 或 gob 载荷</translation>
         </message>
@@ -9352,16 +9328,112 @@
             <translation>静默无效：应包含{0}</translation>
         </message>
         <message>
-            <source>Usage: send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT</source>
-            <translation>用法：send [--udp] [--envelope] [--format F] [--type-byte N] [--sample HEX] NODE TEXT</translation>
+            <source>Invalid value: expected {0}</source>
+            <translation>值无效：应为{0}</translation>
         </message>
         <message>
-            <source>Usage: broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT</source>
-            <translation>用法：broadcast [--envelope] [--format F] [--type-byte N] [--sample HEX] TEXT</translation>
+            <source>Invalid sample: one value has several msgpack types</source>
+            <translation>样本无效：同一个值有多种 msgpack 类型</translation>
         </message>
         <message>
-            <source>Send TEXT unchanged over TCP, or over UDP with --udp. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. F is text, hex, json, msgpack, protobuf or gob, and the last three are written as JSON. --type-byte puts a byte before the payload, and --sample takes the format and the types from a received payload.</source>
-            <translation>通过 TCP 原样发送 TEXT；指定 --udp 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。F 可以是 text、hex、json、msgpack、protobuf 或 gob，后三种以 JSON 书写。--type-byte 在载荷前添加一个字节，--sample 从已接收的载荷中获取格式和类型。</translation>
+            <source>an integer of at most 64 bits</source>
+            <translation>最多 64 位的整数</translation>
+        </message>
+        <message>
+            <source>a msgpack extension in hex</source>
+            <translation>十六进制的 msgpack 扩展值</translation>
+        </message>
+        <message>
+            <source>Cannot encode a product&apos;s message without a received one (CLI: --sample)</source>
+            <translation>没有已接收的消息作为样本，无法编码该产品的消息</translation>
+        </message>
+        <message>
+            <source>the original key, and an array of silences in &quot;data&quot;</source>
+            <translation>原来的 key，以及 &quot;data&quot; 中的静默数组</translation>
+        </message>
+        <message>
+            <source>the original ID. Changed matchers get a new one</source>
+            <translation>原来的 ID。修改匹配器后会生成新 ID</translation>
+        </message>
+        <message>
+            <source>a field &quot;{0}&quot; of the original type</source>
+            <translation>与原类型相同的字段 &quot;{0}&quot;</translation>
+        </message>
+        <message>
+            <source>a time such as 2026-01-31T12:00:00Z</source>
+            <translation>形如 2026-01-31T12:00:00Z 的时间</translation>
+        </message>
+        <message>
+            <source>the original time, which Swimscope replaces</source>
+            <translation>原来的时间，该值由 Swimscope 更新</translation>
+        </message>
+        <message>
+            <source>a field of a silence</source>
+            <translation>静默的有效字段</translation>
+        </message>
+        <message>
+            <source>a name, an op (=, !=, =~ or !~) and a value</source>
+            <translation>name、op（=、!=、=~ 或 !~）和 value</translation>
+        </message>
+        <message>
+            <source>The edit sets updatedAt to {0} and expiresAt to {1}.</source>
+            <translation>此次编辑会将 updatedAt 设为 {0}，将 expiresAt 设为 {1}。</translation>
+        </message>
+        <message>
+            <source>{0} Changed matchers create the new silence {1}. The original stays in effect.</source>
+            <translation>{0}修改匹配器会创建新的静默 {1}，原静默仍然有效。</translation>
+        </message>
+        <message>
+            <source>Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT</source>
+            <translation>用法：send [--udp] [--envelope] [ENCODING] NODE TEXT</translation>
+        </message>
+        <message>
+            <source>Usage: broadcast [--envelope | --no-envelope] [ENCODING] TEXT</source>
+            <translation>用法：broadcast [--envelope | --no-envelope] [ENCODING] TEXT</translation>
+        </message>
+        <message>
+            <source>Usage: event [--coalesce] [ENCODING] NAME [PAYLOAD]</source>
+            <translation>用法：event [--coalesce] [ENCODING] NAME [PAYLOAD]</translation>
+        </message>
+        <message>
+            <source>Send TEXT over TCP, or over UDP with --udp. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. ENCODING, also for query, is any of --format F, --type-byte N and --sample HEX. F is text, hex, json, msgpack, protobuf or gob, and the last three are written as JSON. --type-byte puts a byte before the payload, and --sample takes the format and the types from a received payload.</source>
+            <translation>通过 TCP 发送 TEXT；指定 --udp 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。ENCODING（也适用于 query）是 --format F、--type-byte N 和 --sample HEX 的任意组合。F 可以是 text、hex、json、msgpack、protobuf 或 gob，后三种以 JSON 书写。--type-byte 在载荷前添加一个字节，--sample 从已接收的载荷中获取格式和类型。</translation>
+        </message>
+        <message>
+            <source>Broadcast TEXT by gossip. Swimscope nodes relay it only in the envelope, which is the default if all peers are Swimscope nodes.</source>
+            <translation>通过 Gossip 广播 TEXT。Swimscope 节点只转发带信封的广播；如果所有对端都是 Swimscope 节点，则默认使用信封。</translation>
+        </message>
+        <message>
+            <source>Swimscope cannot generate an ack payload in the program&apos;s format, so the program may fail to parse that of the local node (CLI: --ack-payload).</source>
+            <translation>Swimscope 无法生成该程序格式的应答载荷，该程序可能无法解析本地节点的应答载荷。</translation>
+        </message>
+        <message>
+            <source>Swimscope cannot generate metadata in the program&apos;s format, so the program may fail to parse that of the local node (CLI: --meta).</source>
+            <translation>Swimscope 无法生成该程序格式的元数据，该程序可能无法解析本地节点的元数据。</translation>
+        </message>
+        <message>
+            <source>The capture has ended. The session continues without the packets between other nodes.</source>
+            <translation>抓包已结束。会话继续运行，但不再包含其他节点之间的数据包。</translation>
+        </message>
+        <message>
+            <source>Cannot read the capture: {0}. The session continues without the packets between other nodes.</source>
+            <translation>无法读取抓包：{0}。会话继续运行，但不包含其他节点之间的数据包。</translation>
+        </message>
+        <message>
+            <source>The capture has ended</source>
+            <translation>抓包已结束</translation>
+        </message>
+        <message>
+            <source>The capture has no packets between other nodes</source>
+            <translation>抓包中没有其他节点之间的数据包</translation>
+        </message>
+        <message>
+            <source>Invalid --capture: expected - or a FIFO. Open a saved capture without a connection.</source>
+            <translation>--capture 无效：应为 - 或 FIFO。已保存的抓包文件请直接打开，不要同时建立连接。</translation>
+        </message>
+        <message>
+            <source>Invalid format: expected text, hex, json, msgpack, protobuf, gob or product</source>
+            <translation>格式无效：应为 text、hex、json、msgpack、protobuf、gob 或 product</translation>
         </message>
     </context>
     <context>
@@ -9869,6 +9941,14 @@
         <message>
             <source>A broadcast is sent to a few nodes. It reaches the others only if the program relays it, and can arrive several times.</source>
             <translation>广播只发送给少数节点。仅当程序转发时，其余节点才会收到，且可能收到多次。</translation>
+        </message>
+        <message>
+            <source>The format is a guess. Right-click to decode it in another way.</source>
+            <translation>此格式是推测的。右键单击可选择其他解码方式。</translation>
+        </message>
+        <message>
+            <source>Swimscope nodes relay a broadcast that has the envelope.</source>
+            <translation>Swimscope 节点会转发带信封的广播。</translation>
         </message>
     </context>
     <context>
@@ -12490,6 +12570,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1 B</source>
             <translation>%1 B</translation>
         </message>
+        <message>
+            <source>A node does not relay a message of this size. Enter the recipient “all”.</source>
+            <translation>节点不会转发这么大的消息。请将接收方设为“all”。</translation>
+        </message>
     </context>
     <context>
         <name>NodeReportView</name>
@@ -12585,6 +12669,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Send as %1</source>
             <translation>以 %1 发送</translation>
+        </message>
+        <message>
+            <source>Fields</source>
+            <translation>字段</translation>
+        </message>
+        <message>
+            <source>Decode as %1</source>
+            <translation>解码为 %1</translation>
         </message>
     </context>
     <context>
@@ -13006,6 +13098,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Edit and send</source>
             <translation>编辑并发送</translation>
+        </message>
+        <message>
+            <source>The path between the nodes is unknown. To see that of later messages, run this on a host of the cluster:</source>
+            <translation>此消息在节点之间的传播路径未知。要查看之后消息的路径，请在集群的某台主机上运行：</translation>
+        </message>
+        <message>
+            <source>Copy command</source>
+            <translation>复制命令</translation>
         </message>
     </context>
     <context>
@@ -14015,6 +14115,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Click Copy to get the rest of the payload.</source>
             <translation>点击“复制”以获取其余载荷。</translation>
+        </message>
+        <message>
+            <source>The order of the entries differs, so they are compared after sorting.</source>
+            <translation>条目顺序不同，因此先排序再比较。</translation>
         </message>
     </context>
     <context>

@@ -3,6 +3,7 @@
 import time
 
 from support.bounds import dead_within, suspect_within
+from support.cli_runs import CliRun
 from support.harness import Case, in_default_suite, wait_until
 from support.peers import Alertmanager, SwimscopeNode, wait_converged
 
@@ -76,6 +77,21 @@ class AlertmanagerTest(Case):
         manager.silence(long_comment)
         at, _ = local.wait_text(long_comment)
         self.record(f"1 KB silence over TCP after {at - started:.2f} s")
+
+    @in_default_suite
+    def test_an_edited_silence_reaches_every_replica_without_a_join(self):
+        author, local = self.pair()
+        silence_id = author.silence("original")
+        _, message = local.wait_text("original")
+        first = self.manager("am1")
+        replicas = [first, self.manager("am2", [first.address])]
+        first.wait_peers({replica.name for replica in replicas})
+        for comment, recipient_count in (("edited", 1), ("long " * 150, 2)):
+            run = CliRun("send", first.address, message["decoded"]["text"].replace("original", comment),
+                         more=["--sample", message["hex"]])
+            self.assertEqual(run.report["message"]["counts"]["sent"], recipient_count, run.errors)
+            wait_until(lambda text=comment: all(replica.silence_comments() == {silence_id: text}
+                                                for replica in replicas), "the edit on all replicas")
 
     def test_discarded_messages_are_refused(self):
         manager, local = self.pair()

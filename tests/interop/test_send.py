@@ -16,6 +16,16 @@ from support.peers import GoPeer, SerfAgent, wait_converged
 KEY = base64.b64encode(b"sixteen byte key").decode()
 
 
+def replace_member(text, key, value):
+    """Replaces a top-level member of a JSON object, and keeps the order and repetitions of keys."""
+    decoder, position = json.JSONDecoder(), 0
+    while True:
+        name, colon = decoder.raw_decode(text, position + 1)
+        _, position = decoder.raw_decode(text, colon + 1)
+        if name == key:
+            return text[:colon + 1] + json.dumps(value) + text[position:]
+
+
 class SendTest(Case):
     PLACES = ("loopback",)
 
@@ -57,6 +67,7 @@ class SendTest(Case):
                 ([agent.address, "x"], 1, b"only user events"),
                 ([peer.address], 2, b"PAYLOAD"),
                 ([peer.address, "--format", "msgpack", "[1,]"], 2, b"line 1, column 4"),
+                ([peer.address, "--name", "n", "x"], 2, b"requires --broadcast"),
                 ([peer.address, "--type-byte", "256", "x"], 2, b"0 to 255"),
                 ([peer.address, "x"], 3, b"key")):
             done = self.run_program("send", *arguments)
@@ -78,8 +89,8 @@ class SendTest(Case):
         self.assertFalse(report["ok"])
         self.assertIn("refused", report["error"])
 
-    @in_default_suite
-    def test_go_decodes_every_other_value_of_an_edited_gob_message(self):
+    def check_edited_records(self, name, revision_key):
+        """Lets Go encode random records, edits one value of each, and lets Go decode the result."""
         peer = GoPeer("a", self.network.address())
         first_seed = int(os.environ.get("SWIMSCOPE_SEED") or random.randrange(1, 1 << 30))
         print(f"repeat with: SWIMSCOPE_SEED={first_seed}")
@@ -90,13 +101,53 @@ class SendTest(Case):
             return json.loads(done.stdout)["message"]
 
         for seed in range(first_seed, first_seed + 15):
-            go = [os.environ["SWIMSCOPE_GOPEER"], "-gob-seed", str(seed)]
+            go = [os.environ["SWIMSCOPE_GOPEER"], "-format", name, "-seed", str(seed)]
             sample = subprocess.check_output(go, text=True, timeout=TIMEOUT).strip()
-            value = json.loads(send("--format", "hex", sample)["decoded"]["text"])
-            value["Revision"] = 42
-            edited = send("--sample", sample, json.dumps(value))["hex"]
-            peer.wait_event("message", hex=edited)
-            subprocess.run([*go, edited], check=True, timeout=TIMEOUT)
+            decoded = send("--format", "hex", sample)["decoded"]
+            self.assertEqual(decoded["format"], name)
+            edited = send("--sample", sample, replace_member(decoded["text"], revision_key, 42))
+            peer.wait_event("message", hex=edited["hex"])
+            subprocess.run([*go, edited["hex"]], check=True, timeout=TIMEOUT)
+
+    @in_default_suite
+    def test_go_decodes_every_other_value_of_edited_gob(self):
+        self.check_edited_records("gob", "Revision")
+
+    @in_default_suite
+    def test_go_decodes_every_other_value_of_edited_msgpack(self):
+        self.check_edited_records("msgpack", "Revision")
+
+    @in_default_suite
+    def test_go_decodes_every_other_value_of_edited_protobuf(self):
+        self.check_edited_records("protobuf", "1")
+
+    @in_default_suite
+    def test_go_decodes_every_other_value_of_edited_json(self):
+        self.check_edited_records("json", "Revision")
+
+    @in_default_suite
+    def test_a_broadcast_joins_only_with_consent_and_then_leaves(self):
+        peer = GoPeer("a", self.network.address())
+        command = ["send", peer.address, "--bind", self.network.address(), "--name", "local"]
+        for options, reason in ((["--broadcast"], b"--force"), (["--event", "x", "--force"], b"Serf")):
+            done = self.run_program(*command, *options, "hello")
+            self.assertEqual(done.returncode, 1)
+            self.assertIn(reason, done.stderr)
+        self.assertEqual(set(peer.members()), {"a"})
+        done = self.run_program(*command, "--broadcast", "--force", "--format", "msgpack", "[1]")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        peer.wait_event("message", hex="9101")
+        wait_until(lambda: peer.alive() == {"a"}, "the leave")
+
+    @in_default_suite
+    def test_an_event_reports_its_recipients(self):
+        agent = SerfAgent("agent", self.network.address())
+        command = ["send", agent.address, "--bind", self.network.address()]
+        self.assertIn(b"--event", self.run_program(*command, "--broadcast", "x").stderr)
+        report = json.loads(self.run_program(*command, "--event", "deploy", "v2", "--json").stdout)
+        self.assertTrue(report["ok"], report)
+        self.assertEqual([(row["node"], row["status"]) for row in report["message"]["recipients"]],
+                         [("agent", "confirmed")])
 
     def test_no_arguments_print_the_usage(self):
         self.assertIn(b"Usage:", self.run_program().stdout)

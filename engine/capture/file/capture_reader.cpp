@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "engine/capture/file/common_hosts.h"
 #include "engine/capture/file/gossip_decoder.h"
 #include "engine/capture/file/limits.h"
 #include "engine/capture/file/overheard_members.h"
@@ -55,6 +56,7 @@ public:
     }
 
     void setSecurity(wire::Security security);
+    void setApplication(std::string_view application) { m_members.setApplication(application); }
     void handlePayload(const TransportPayload& payload);
     bool handleProgress(const ReadProgress& progress);
     void finish(const base::Status& result);
@@ -70,7 +72,6 @@ private:
     std::vector<events::FeedRecord> takeLaterRecords();
     void addEvent(base::WallTime time, events::FeedValue event);
     void deliverStep();
-    std::optional<std::string> findOnlyHost() const;
     std::optional<CaptureNotice> makeNotice() const;
 
     const StepHandler m_handleStep;
@@ -95,8 +96,7 @@ private:
     bool m_lacksFragments = false;
     std::optional<base::Endpoint> m_undecryptedSender;
     std::optional<std::string> m_otherLabel;
-    /// The hosts that are an end of all gossip between hosts. Unset until there is such gossip.
-    std::optional<std::vector<base::IpAddress>> m_commonHosts;
+    CommonHosts m_commonHosts;
 };
 
 void CaptureReader::Impl::setSecurity(wire::Security security) {
@@ -133,11 +133,7 @@ void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
             addGossip(result.packet, payload.kind);
             break;
     }
-    base::Bytes& message = result.packet.parts.back().bytes;
-    if (message.size() > kMaxPartBytes) {
-        message.resize(kMaxPartBytes);
-        message.shrink_to_fit();
-    }
+    truncateTcpMessage(result.packet);
     result.packet.number = ++m_lastNumber;
     m_stepBytes += result.packet.memoryUsage();
     m_step.packets.push_back(std::move(result.packet));
@@ -166,14 +162,7 @@ void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind)
     }
     ++m_summary.packetCount;
     m_summary.until = std::max(m_summary.until, packet.time);
-    if (packet.from.ip != packet.to.ip) {
-        if (!m_commonHosts) {
-            m_commonHosts = {packet.from.ip, packet.to.ip};
-        }
-        std::erase_if(*m_commonHosts, [&packet](const base::IpAddress& host) {
-            return host != packet.from.ip && host != packet.to.ip;
-        });
-    }
+    m_commonHosts.add(packet.from.ip, packet.to.ip);
     for (events::FeedValue& event : m_members.add(packet, kind)) {
         if (auto* entry = std::get_if<events::JournalEntry>(&event)) {
             m_journal.stamp(*entry, packet.time);
@@ -200,7 +189,7 @@ void CaptureReader::Impl::addDueMessages(base::Instant now, base::Duration maxIn
 }
 
 base::Phrase CaptureReader::Impl::findCaveat() const {
-    if (const std::optional<std::string> host = findOnlyHost()) {
+    if (const std::optional<std::string> host = m_commonHosts.findOnlyHost()) {
         return base::phrase("The capture has only the traffic of {0}", *host);
     }
     if (m_cutAt || m_lacksFragments || m_undecryptedSender) {
@@ -272,13 +261,6 @@ void CaptureReader::Impl::deliverStep() {
     }
 }
 
-std::optional<std::string> CaptureReader::Impl::findOnlyHost() const {
-    if (!m_commonHosts || m_commonHosts->size() != 1) {
-        return std::nullopt;
-    }
-    return m_commonHosts->front().toString();
-}
-
 std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
     using base::phrase;
     using Notice = CaptureNotice;
@@ -334,7 +316,7 @@ std::optional<CaptureNotice> CaptureReader::Impl::makeNotice() const {
                              "cluster: {0}",
                              command)};
     }
-    const std::optional<std::string> host = findOnlyHost();
+    const std::optional<std::string> host = m_commonHosts.findOnlyHost();
     if (host && m_summary.packetCount >= kMinPacketsForOneHost) {
         return Notice{Notice::Kind::OneHost,
                       phrase("The capture has only the traffic of {0}. Packets between the other "
@@ -357,6 +339,10 @@ void CaptureReader::read(const std::string& path) {
 
 void CaptureReader::setSecurity(wire::Security security) {
     m_impl->setSecurity(std::move(security));
+}
+
+void CaptureReader::setApplication(std::string_view application) {
+    m_impl->setApplication(application);
 }
 
 void CaptureReader::handlePayload(const TransportPayload& payload) {

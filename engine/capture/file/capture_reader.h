@@ -3,6 +3,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "engine/capture/file/capture_step.h"
 #include "engine/capture/pcap/pcap_reader.h"
@@ -33,6 +34,8 @@ public:
     void read(const std::string& path);
     /// Applies to the packets that follow. May be called from the step handler.
     void setSecurity(wire::Security security);
+    /// Sets the value of --app. Call it before the first packet.
+    void setApplication(std::string_view application);
 
     void handlePayload(const TransportPayload& payload) override;
     bool handleProgress(const ReadProgress& progress) override;

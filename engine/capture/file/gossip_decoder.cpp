@@ -7,6 +7,7 @@
 
 #include "engine/capture/dissector.h"
 #include "engine/capture/file/limits.h"
+#include "engine/capture/limits.h"
 
 namespace swimscope::capture {
 
@@ -181,6 +182,14 @@ void GossipDecoder::addAddress(const base::Endpoint& address, const std::string&
         m_labels.clear();
     }
     m_labels[address] = label;
+}
+
+void truncateTcpMessage(Packet& packet) {
+    base::Bytes& message = packet.parts.back().bytes;
+    if (message.size() > kMaxPartBytes) {
+        message.resize(kMaxPartBytes);
+        message.shrink_to_fit();
+    }
 }
 
 }  // namespace swimscope::capture

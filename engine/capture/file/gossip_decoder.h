@@ -34,6 +34,8 @@ public:
     void setSecurity(wire::Security security);
     bool hasKeys() const { return m_security.encryptionEnabled(); }
     Result decode(const TransportPayload& payload);
+    /// Declares a gossip address, as a packet that proves to be gossip does.
+    void addAddress(const base::Endpoint& address, const std::string& label);
     bool isGossipAddress(const base::Endpoint& address) const { return m_labels.contains(address); }
 
 private:
@@ -41,7 +43,6 @@ private:
     /// Returns true if an undecodable UDP packet is most likely encrypted gossip.
     bool checkEncryptedPacket(base::BytesView bytes, const base::Endpoint& to);
     std::vector<Part> dissect(const TransportPayload& payload) const;
-    void addAddress(const base::Endpoint& address, const std::string& label);
 
     /// The label is that of the current payload.
     wire::Security m_security;
@@ -51,5 +52,8 @@ private:
     /// Number of consecutive packets to each address that look encrypted.
     std::unordered_map<base::Endpoint, std::size_t, base::EndpointHash> m_encryptedRuns;
 };
+
+/// Keeps at most kMaxPartBytes of the message in a packet from GossipDecoder::decode().
+void truncateTcpMessage(Packet& packet);
 
 }  // namespace swimscope::capture

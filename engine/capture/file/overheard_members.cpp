@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/capture/file/limits.h"
+#include "engine/capture/packet_description.h"
 #include "engine/diagnosis/cluster_status.h"
 #include "engine/diagnosis/tag_changes.h"
 #include "engine/events/journal_text.h"
@@ -136,6 +137,9 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
 }  // namespace
 
 std::vector<events::FeedValue> OverheardMembers::add(Packet& packet, TransportPayload::Kind kind) {
+    if (m_productId.empty()) {
+        detectProduct(packet);
+    }
     if (!packet.isTcp) {
         NodeDirectory::connect(m_nodes.addAddress(packet.from), m_nodes.addAddress(packet.to));
         for (const Part& part : packet.parts) {
@@ -434,8 +438,25 @@ std::vector<std::string_view> OverheardMembers::listLiveNodes(const base::Endpoi
     return names;
 }
 
+void OverheardMembers::detectProduct(const Packet& packet) {
+    for (const base::BytesView bytes : listUserPayloads(packet)) {
+        if (const diagnosis::Product* product = products::all().findByMessage(bytes)) {
+            setProductId(product->traits().id);
+        }
+    }
+}
+
+void OverheardMembers::setApplication(std::string_view application) {
+    if (application != diagnosis::kDetectApplication) {
+        m_application = application;
+        setProductId(application);
+    }
+}
+
 void OverheardMembers::setProductId(std::string_view id) {
-    if (id != m_productId) {
+    const bool isAllowed =
+        m_application.empty() || products::all().find(id).traits().application == m_application;
+    if (isAllowed && id != m_productId) {
         m_productId = id;
         m_reportedVersion.reset();
     }

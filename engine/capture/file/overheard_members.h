@@ -41,13 +41,17 @@ public:
     std::vector<std::string_view> listLiveNodes(const base::Endpoint& peer,
                                                 base::WallTime time) const;
 
-    /// Empty for a plain program, and until metadata or a push/pull shows the product.
+    /// Empty for a plain program, and until metadata, a message or a push/pull shows the product.
     const std::string& productId() const { return m_productId; }
+    /// Ignores a product outside the application that setApplication() has selected.
     void setProductId(std::string_view id);
+    /// Sets the value of --app.
+    void setApplication(std::string_view application);
     /// Returns null if nothing has changed since the last call.
     diagnosis::ClusterStatusRef takeStatus(base::WallTime now);
 
 private:
+    void detectProduct(const Packet& packet);
     void readPacketMessage(const Packet& packet, const Part& part);
     void readProbeSource(const Packet& packet, const auto& probe);
     void readPingTarget(const Packet& packet, std::string_view name);
@@ -70,6 +74,8 @@ private:
     NodeDirectory m_nodes;
     std::vector<events::FeedValue> m_values;
     std::string m_productId;
+    /// Empty while the application is detected.
+    std::string m_application;
     bool m_hasStates = true;
     /// The NodeDirectory::version() of the last status. Unset if a node has changed since.
     std::optional<std::uint64_t> m_reportedVersion = 0;

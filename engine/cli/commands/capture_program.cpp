@@ -123,6 +123,7 @@ int replayCapture(const ReplayOptions& options, const Stdio& stdio) {
         }
         return writeError == 0 && isCaptureInterrupted == 0;
     });
+    reader.setApplication(options.app);
     reader.read(options.file);
 
     const bool isDamaged = summary.notice && summary.notice->kind == Notice::Kind::Unreadable;

@@ -303,6 +303,10 @@ void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& 
     if (!products::all().find(options.settings.app).traits().join.isUseful) {
         options::reject("Invalid application for a node: expected " + formatJoinableApplications());
     }
+    if (options.settings.capture == "-") {
+        options::reject(
+            "Invalid --capture: expected a FIFO, because the console reads standard input");
+    }
     if (const auto checked = session::checkSettings(options.settings); !checked) {
         options::reject(checked.error());
     }

@@ -140,7 +140,7 @@ bool PollCommand::isPrinted(const events::FeedRecord& record) const {
         return false;
     }
     if (record.as<events::MessageRecord>()) {
-        return m_options.printGossip;
+        return m_options.printGossip || !m_options.settings.capture.empty();
     }
     if (findNotice(record)) {
         // The text goes to the error stream.

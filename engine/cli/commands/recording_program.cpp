@@ -337,8 +337,11 @@ options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments,
     return options::parse(app, std::move(arguments), options, [&] {
         if (!capture::isCaptureFile(options.file)) {
             std::error_code ignored;
-            if (options.printsPackets && std::filesystem::exists(options.file, ignored)) {
-                options::reject("Invalid --packets: expected a pcap or pcapng file");
+            for (const std::string name :
+                 {"--packets", "--key", "--key-file", "--label", "--app"}) {
+                if (app.count(name) > 0 && std::filesystem::exists(options.file, ignored)) {
+                    options::reject("Invalid " + name + ": expected a pcap or pcapng file");
+                }
             }
             return;
         }
@@ -349,6 +352,7 @@ options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments,
         options::rejectIfFailed(given.applyTo(settings));
         options.keys = settings.keys;
         options.label = settings.label;
+        options.app = settings.app;
     });
 }
 

@@ -21,6 +21,7 @@ struct ReplayOptions {
     bool printsPackets = false;
     std::vector<base::Bytes> keys;
     std::string label;
+    std::string app = "auto";
 };
 
 struct ReportOptions {

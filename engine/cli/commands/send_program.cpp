@@ -10,8 +10,11 @@
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/message_output.h"
 #include "engine/cli/terminal/approval_prompt.h"
+#include "engine/cli/terminal/join_prompt.h"
+#include "engine/diagnosis/product/recipient.h"
 #include "engine/options/shared_options.h"
 #include "engine/platform/file.h"
+#include "engine/products/products.h"
 #include "engine/session/settings.h"
 #include "engine/wire/limits.h"
 
@@ -21,6 +24,8 @@ namespace {
 
 /// Each message in flight has a connection and a copy of the payload.
 constexpr std::size_t kMaxConcurrentSends = 4;
+/// Maximum time for a join, apart from the question about its plan.
+constexpr std::chrono::seconds kSendJoinTimeout{20};
 
 std::string sendReportJson(bool isOk, const std::string& error,
                            const events::MessageRef& message = {}) {
@@ -40,8 +45,11 @@ public:
           m_stdio(stdio),
           m_loop(stdio, options.json),
           m_approvals(m_loop, stdio,
-                      [this](const std::string& error) { abandon(error, kExitUnreachable); }) {
+                      [this](const std::string& error) { abandon(error, kExitUnreachable); }),
+          m_joinPrompt(m_loop, stdio) {
         m_message.payload = std::move(payload);
+        m_message.contentType = options.encoding.contentType();
+        m_message.envelope = options.envelope.value_or(false);
         m_message.reliable = !options.useUdp;
     }
 
@@ -51,6 +59,10 @@ private:
     void handle(const events::FeedRecord& record);
     void handleSession(const events::SessionUpdate& update);
     void handleResult(const events::CommandResult& result);
+    diagnosis::Recipient findClusterRecipient() const;
+    void join();
+    void awaitJoin();
+    void handleJoinState(const events::ConnectionState& state);
     void selectRecipients();
     void sendNext();
     void finishIfSent();
@@ -60,6 +72,7 @@ private:
     const Stdio m_stdio;
     EventLoop m_loop;
     ApprovalPrompt m_approvals;
+    JoinPrompt m_joinPrompt;
     std::unique_ptr<session::Session> m_session;
     session::SendCommand m_message;
     std::string m_seed;
@@ -70,6 +83,11 @@ private:
     std::set<std::string> m_remaining;
     std::set<swim::CommandId> m_pending;
     std::size_t m_recipientCount = 0;
+    /// The request to join, and the last state until peers list the local node.
+    std::optional<swim::CommandId> m_joinId;
+    std::optional<events::ConnectionState> m_joinState;
+    base::Instant m_joinDeadline{};
+    bool m_isAsking = false;
     events::MessageRef m_record;
     int m_exitCode = EXIT_SUCCESS;
 };
@@ -114,9 +132,13 @@ void SendProgram::handleSession(const events::SessionUpdate& update) {
         abandon(update.endReason->english(), kExitUnreachable);
     } else if (update.changed == Part::Connection) {
         const bool needsApproval = m_approvals.handle(update.connection, *m_session);
-        if (!needsApproval &&
-            update.connection.kind == events::ConnectionState::Kind::Reconnecting) {
+        if (needsApproval) {
+            return;
+        }
+        if (update.connection.kind == events::ConnectionState::Kind::Reconnecting) {
             abandon("Cannot finish sending: the remote connection was lost", kExitUnreachable);
+        } else if (m_joinState) {
+            handleJoinState(update.connection);
         }
     }
 }
@@ -127,10 +149,14 @@ void SendProgram::handleResult(const events::CommandResult& result) {
         if (!result.ok) {
             printError(m_stdio.errors, result.text);
             m_exitCode = EXIT_FAILURE;
-        } else if (!m_options.json) {
+        } else if (!m_options.json && !m_options.needsJoin()) {
             m_loop.printWrapped(base::printable(result.text) + "\n");
         }
         sendNext();
+    } else if (m_joinId) {
+        if (result.id == m_joinId && !result.ok) {
+            abandon(result.text, EXIT_FAILURE);
+        }
     } else if (result.id != m_fetchId) {
         if (result.endpoint && !result.endpoint->isHealthy()) {
             m_fetchError = base::phrase("{0} {1}", result.endpoint->text, result.endpoint->advice);
@@ -138,6 +164,8 @@ void SendProgram::handleResult(const events::CommandResult& result) {
         if (!m_fetchError.empty()) {
             abandon("Cannot send: " + m_fetchError.english(), kExitUnreachable);
         }
+    } else if (m_view && m_options.needsJoin()) {
+        join();
     } else if (m_view) {
         selectRecipients();
     } else {
@@ -146,9 +174,79 @@ void SendProgram::handleResult(const events::CommandResult& result) {
     }
 }
 
+diagnosis::Recipient SendProgram::findClusterRecipient() const {
+    return {&products::all().findProduct(products::all().detectState(*m_view))};
+}
+
+void SendProgram::join() {
+    // A join has lasting effects, so a message that the cluster cannot accept must not cause one.
+    const diagnosis::Recipient cluster = findClusterRecipient();
+    if (m_options.event && !cluster.product->traits().usesSerfProtocol()) {
+        abandon("Cannot send: user events require a Serf or Consul cluster.", EXIT_FAILURE);
+        return;
+    }
+    if (m_options.isBroadcast) {
+        if (!cluster.acceptsAnyPayload()) {
+            const char* advice = cluster.product->traits().usesSerfProtocol()
+                                     ? "Send a user event with --event NAME."
+                                     : "Omit --broadcast.";
+            abandon("Cannot broadcast to " + std::string(cluster.product->traits().name) + ". " +
+                        advice,
+                    EXIT_FAILURE);
+            return;
+        }
+        if (const base::Status status = cluster.checkMessage(m_message.payload, m_message.envelope);
+            !status) {
+            abandon(status.error(), EXIT_FAILURE);
+            return;
+        }
+    }
+    m_joinState.emplace();
+    m_joinId = m_session->submit(session::SetModeCommand{session::AccessMode::Join});
+    m_joinDeadline = m_loop.now() + kSendJoinTimeout;
+    awaitJoin();
+}
+
+void SendProgram::awaitJoin() {
+    if (!m_joinState) {
+        return;
+    }
+    if (m_isAsking) {
+        m_joinDeadline = m_loop.now() + kSendJoinTimeout;
+    }
+    if (m_loop.now() >= m_joinDeadline) {
+        abandon("Cannot join: " + m_joinState->text.english(), EXIT_FAILURE);
+        return;
+    }
+    m_loop.after(std::chrono::seconds(1), [this] { awaitJoin(); });
+}
+
+void SendProgram::handleJoinState(const events::ConnectionState& state) {
+    using Kind = events::ConnectionState::Kind;
+    const bool wasJoining = m_joinState->mode == session::AccessMode::Join;
+    m_joinState = state;
+    m_isAsking = m_joinPrompt.handleState(state, *m_session);
+    if (state.kind == Kind::Joined) {
+        m_joinState.reset();
+        if (m_options.event) {
+            m_pending.insert(
+                m_session->submit(session::UserEventCommand{*m_options.event, m_message.payload}));
+        } else {
+            m_pending.insert(m_session->submit(session::BroadcastCommand{
+                m_message.payload, m_message.contentType, m_options.envelope}));
+        }
+    } else if (state.kind == Kind::Refused && !m_isAsking) {
+        abandon(state.text.english(), EXIT_FAILURE);
+    } else if (wasJoining && state.mode != session::AccessMode::Join) {
+        abandon("Cannot send: the local node has not joined the cluster.", EXIT_FAILURE);
+    }
+}
+
 void SendProgram::selectRecipients() {
     m_remaining.insert(m_options.recipients.begin(), m_options.recipients.end());
-    if (m_options.toAll) {
+    const bool defaultsToAll =
+        m_remaining.empty() && findClusterRecipient().needsAllRecipients(m_message.payload);
+    if (m_options.toAll || defaultsToAll) {
         for (const poller::ViewRow& row : m_view->rows) {
             if (wire::isLiveState(row.state)) {
                 m_remaining.emplace(row.name());
@@ -183,13 +281,19 @@ void SendProgram::finishIfSent() {
     if (!m_pending.empty()) {
         return;
     }
+    // The updates of the record are rate limited, so the last one can follow the last result.
+    const bool isPending = m_record && m_record->isPending;
+    if (isPending && m_options.needsJoin()) {
+        return;
+    }
     if (m_options.json) {
-        // The updates of the record are rate limited, so the last one can follow the last result.
-        if (m_record && m_record->isPending &&
-            m_record->counts.total() - m_record->counts.unknown < m_recipientCount) {
+        if (isPending && m_record->counts.total() - m_record->counts.unknown < m_recipientCount) {
             return;
         }
         m_loop.print(sendReportJson(m_exitCode == EXIT_SUCCESS, {}, m_record));
+    } else if (m_options.needsJoin() && m_exitCode == EXIT_SUCCESS && m_record) {
+        m_loop.print(messageText(*m_record, m_record->time, detectTextStyle(m_stdio.output),
+                                 /*showAll=*/false));
     }
     m_loop.stop();
 }
@@ -204,16 +308,39 @@ void SendProgram::abandon(const std::string& error, int exitCode) {
 }
 
 /// Assigns the positional arguments. With --kube, the pods replace the address.
-void assignSendOperands(const std::vector<std::string>& operands, SendProgramOptions& options) {
+void assignSendOperands(std::vector<std::string> operands, SendProgramOptions& options) {
+    if (options.event && operands.size() == (options.settings.kube() ? 0 : 1)) {
+        // The payload of a user event is optional.
+        operands.emplace_back();
+    }
+    const bool hasRecipients = !options.recipients.empty() || options.toAll || options.needsJoin();
     if (!options.settings.kube()) {
         if (operands.size() != 2) {
             options::reject("Invalid arguments: expected HOST[:PORT] and PAYLOAD");
         }
         options.settings.seeds = {operands.front()};
-    } else if (operands.size() != 1 || (options.recipients.empty() && !options.toAll)) {
+    } else if (operands.size() != 1 || !hasRecipients) {
         options::reject("Invalid arguments: expected PAYLOAD and --to or --all with --kube");
     }
     options.payload = operands.back();
+}
+
+void rejectUnusedSendOptions(const CLI::App& app, const SendProgramOptions& options) {
+    options::rejectCombination(app, "--all", {"--to"});
+    options::rejectCombination(app, "--broadcast", {"--to", "--all", "--udp", "--event"});
+    options::rejectCombination(app, "--event",
+                               {"--to", "--all", "--udp", "--envelope", "--no-envelope"});
+    options::rejectCombination(app, "--envelope", {"--no-envelope"});
+    if (options.event && options.event->empty()) {
+        options::reject("Invalid --event: expected a name");
+    }
+    for (const session::Setting& row : session::settingTable()) {
+        const bool isOnlyForJoin = row.isAcceptedBy(session::SettingRoute::Send) &&
+                                   !row.isAcceptedBy(session::SettingRoute::Poll);
+        if (isOnlyForJoin && !options.needsJoin() && app.count(row.optionName()) > 0) {
+            options::reject(row.optionName() + " requires --broadcast or --event");
+        }
+    }
 }
 
 }  // namespace
@@ -237,6 +364,15 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
     app.add_flag("--udp", options.useUdp, "Send a best-effort UDP message instead of using TCP");
+    app.add_flag("--broadcast", options.isBroadcast, "Join, gossip the payload and leave");
+    app.add_option("--event", options.event, "Join Serf or Consul, send a user event and leave")
+        ->type_name("NAME");
+    app.add_flag_callback(
+        "--envelope", [&options] { options.envelope = true; },
+        "Add the sender, the time and an ID, which only Swimscope nodes decode (default: for a "
+        "broadcast among Swimscope nodes)");
+    app.add_flag_callback(
+        "--no-envelope", [&options] { options.envelope = false; }, "Never add the envelope");
     const auto addEncodingOption = [&](const char* name, const char* type, const char* help) {
         const auto set = [&options, name](const std::string& value) {
             options::rejectIfFailed(options.encoding.set(name, value));
@@ -250,7 +386,7 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
                       "Put this byte, from 0 to 255, before the payload (default: none)");
     addEncodingOption("--sample", "HEX",
                       "Take the format, the type byte and the types from this received payload; "
-                      "required for gob");
+                      "required for gob and to edit a silence");
     options::GivenSettings given{session::SettingRoute::Send, keys};
     options::addSettingOptions(app, given);
     options::addJson(app, options.json);
@@ -261,12 +397,14 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         "\n\nExit status: 0 all messages sent, 1 a send failed or was refused, 2 invalid "
         "arguments,\n3 unreachable cluster or system error.");
     return options::parse(app, std::move(arguments), options, [&] {
-        options::rejectCombination(app, "--all", {"--to"});
+        rejectUnusedSendOptions(app, options);
         options::rejectIfFailed(given.applyTo(options.settings));
         assignSendOperands(operands, options);
         options.settings.seeds = given.agent.addPort(options.settings.seeds);
-        options.settings.autoStart = false;
-        options.settings.pollInterval = {};
+        if (!options.needsJoin()) {
+            options.settings.autoStart = false;
+            options.settings.pollInterval = {};
+        }
         options.settings.mode =
             options.useUdp ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
         const auto checked = session::checkSettings(options.settings);
@@ -290,12 +428,16 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    base::Result<base::Bytes> encoded = options.encoding.encode(std::move(payload));
+    base::Result<app_protocols::EncodedPayload> encoded =
+        options.encoding.encode(std::move(payload));
     if (!encoded) {
         printError(stdio.errors, encoded.error().phrase().english());
         return options::kExitUsage;
     }
-    return SendProgram(options, *std::move(encoded), stdio).run();
+    if (!encoded->note.empty()) {
+        printError(stdio.errors, encoded->note.english());
+    }
+    return SendProgram(options, std::move(encoded->bytes), stdio).run();
 }
 
 }  // namespace swimscope::cli

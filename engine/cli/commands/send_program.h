@@ -1,11 +1,12 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "engine/app_protocols/payload_source.h"
 #include "engine/cli/terminal/write_text.h"
 #include "engine/options/parsed.h"
+#include "engine/session/payload_options.h"
 #include "engine/session/session.h"
 
 namespace swimscope::cli {
@@ -17,19 +18,26 @@ struct SendProgramOptions {
     std::vector<std::string> recipients;
     bool toAll = false;
     bool useUdp = false;
+    bool isBroadcast = false;
+    /// The name of a Serf user event.
+    std::optional<std::string> event;
+    /// See session::BroadcastCommand::envelope.
+    std::optional<bool> envelope;
     /// The text to encode, or "-" for the standard input.
     std::string payload;
-    app_protocols::PayloadOptions encoding;
+    session::PayloadOptions encoding;
     bool json = false;
+
+    bool needsJoin() const { return isBroadcast || event; }
 };
 
 /// Parses the arguments that follow the subcommand.
 options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments arguments,
                                                      const options::EnvironmentKeys& keys);
 
-/// Fetches one member list and sends the payload, without joining. Returns the exit code: 0 if
-/// every message was sent, 1 if any was not, 2 for an invalid payload, and kExitUnreachable if
-/// there is no member list.
+/// Fetches one member list and sends the payload. Joins only for gossip, and then leaves. Returns
+/// the exit code: 0 if every message was sent, 1 if any was not, 2 for an invalid payload, and
+/// kExitUnreachable if there is no member list.
 int runSend(const SendProgramOptions& options, const Stdio& stdio);
 
 }  // namespace swimscope::cli

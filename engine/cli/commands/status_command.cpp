@@ -49,6 +49,9 @@ void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate", "--always-ping"});
     options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
     session::LiveSettings& settings = options.settings;
+    if (!settings.capture.empty() && !options.interval) {
+        options::reject("--capture requires --watch");
+    }
     if (options.printGossip && !settings.attach()) {
         settings.alwaysPing = true;
     }

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "engine/app_protocols/payload_source.h"
 #include "engine/base/format.h"
 #include "engine/base/redactor.h"
 #include "engine/cli/output/feed_text.h"
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/status_text.h"
 #include "engine/cli/output/text_wrap.h"
+#include "engine/events/payload_decoder.h"
 
 namespace swimscope::cli {
 
@@ -161,7 +161,7 @@ void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
         return;
     }
     // The output cannot mask a key once its bytes are part of a string or a number.
-    const auto source = app_protocols::toJsonSource(*message.payload);
+    const auto source = events::toJsonSource(*message.payload);
     if (!source || base::containsKnownKey(base::asText(*message.payload))) {
         return;
     }

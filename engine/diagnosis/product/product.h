@@ -13,6 +13,10 @@
 #include "engine/diagnosis/product/traits.h"
 #include "engine/poller/member_view.h"
 
+namespace swimscope::app_protocols {
+struct MessageSchema;
+}
+
 namespace swimscope::diagnosis {
 
 class ProductTracker;
@@ -25,6 +29,12 @@ struct MessageDescription {
     std::string format;
     /// One line about the content, or empty.
     base::Phrase summary = {};
+    /// True if the message of another program cannot have this form by chance.
+    bool identifiesProduct = false;
+    /// True if a recipient does not relay the message, so its sender must send it to every node.
+    bool needsAllRecipients = false;
+    /// Null unless the user can edit the message.
+    const app_protocols::MessageSchema* schema = nullptr;
 };
 
 /// Everything that Swimscope knows about one program that embeds memberlist, or one family of such

@@ -68,6 +68,16 @@ std::vector<const Product*> ProductList::listApplications() const {
     return applications;
 }
 
+const Product* ProductList::findByMessage(base::BytesView bytes) const {
+    for (const Product* product : listApplications()) {
+        const std::optional<MessageDescription> message = product->describeMessage(bytes);
+        if (message && message->identifiesProduct) {
+            return product;
+        }
+    }
+    return nullptr;
+}
+
 std::string ProductList::formatApplications() const {
     std::string text(kDetectApplication);
     for (const Product* product : listApplications()) {

@@ -43,6 +43,8 @@ public:
     /// Returns `view.state`. If the configured application has prevented the decoding, detects the
     /// product anyway, so that a wrong setting cannot bypass the checks before a join.
     poller::DecodedStateRef detectState(const poller::MemberView& view) const;
+    /// Returns the application that a user message identifies, or null.
+    const Product* findByMessage(base::BytesView bytes) const;
     /// Returns the product of a state, or plain() for null.
     const Product& findProduct(const poller::DecodedStateRef& state) const;
 

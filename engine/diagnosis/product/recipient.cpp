@@ -1,5 +1,7 @@
 #include "engine/diagnosis/product/recipient.h"
 
+#include <algorithm>
+
 #include "engine/app_protocols/serf/serf_message.h"
 
 namespace swimscope::diagnosis {
@@ -42,6 +44,11 @@ base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) con
     return product->checkOutgoingMessage(payload);
 }
 
+bool Recipient::needsAllRecipients(base::BytesView payload) const {
+    const auto message = acceptsAnyPayload() ? std::nullopt : product->describeMessage(payload);
+    return message && message->needsAllRecipients;
+}
+
 base::Status Recipient::checkNonMemberMessage() const {
     if (acceptsAnyPayload() || product->traits().messages == AcceptedMessages::Silences) {
         return {};
@@ -64,6 +71,10 @@ base::Status Recipient::checkUserEvent() const {
                                         product->traits().name)};
     }
     return {};
+}
+
+bool prefersEnvelope(const std::vector<Recipient>& peers) {
+    return !peers.empty() && std::ranges::all_of(peers, &Recipient::isSwimscope);
 }
 
 Recipient findRecipient(const ProductList& products, const Product& cluster, std::string_view name,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "engine/base/result.h"
 #include "engine/diagnosis/product/product_list.h"
@@ -21,6 +22,8 @@ struct Recipient {
     /// Returns an error if the node would discard or misread this payload. `envelope` is true if
     /// the payload will be sent in Swimscope's envelope.
     base::Status checkMessage(base::BytesView payload, bool envelope) const;
+    /// See MessageDescription::needsAllRecipients.
+    bool needsAllRecipients(base::BytesView payload) const;
     /// Returns an error unless the node accepts messages from a non-member.
     base::Status checkNonMemberMessage() const;
     /// Returns an error if the node ignores user events.
@@ -28,6 +31,10 @@ struct Recipient {
 
     auto operator<=>(const Recipient&) const = default;
 };
+
+/// Returns true if a broadcast to `peers` has the envelope by default. Swimscope nodes relay no
+/// other broadcast, and other programs cannot decode the envelope.
+bool prefersEnvelope(const std::vector<Recipient>& peers);
 
 /// Returns the recipient for the node `name` in a cluster that runs `cluster`. The role can select
 /// another product only within the cluster's application.

@@ -1,14 +1,13 @@
 #include "engine/products/alertmanager/alertmanager_codec.h"
 
 #include <algorithm>
-#include <array>
 #include <iomanip>
 #include <regex>
 #include <set>
 #include <sstream>
 #include <utility>
 
-#include "alertmanager/alertmanager.pb.h"
+#include "engine/products/alertmanager/alertmanager_records.h"
 #include "engine/products/protobuf_parse.h"
 
 namespace swimscope::products {
@@ -17,28 +16,16 @@ namespace {
 
 /// Protobuf tag of a part in the full state.
 constexpr std::uint8_t kPartTag = 0x0a;
-/// Each empty matcher of two bytes takes about 100 bytes after decoding, so both the size of a
-/// record and the number of matchers that are kept have a limit.
-constexpr std::size_t kMaxRecordBytes = 1u << 20;
+/// Maximum number of matchers that are kept of one silence; see kMaxRecordBytes.
 constexpr std::size_t kMaxMatchers = 64;
 /// Maximum number of parts in one state. Grafana uses three per organization.
 constexpr std::size_t kMaxAlertmanagerParts = 10'000;
 /// The length of the start of a comment that is always recorded, because findings quote it.
 constexpr std::size_t kRecordedCommentBytes = 96;
-/// Protobuf allows timestamps up to the year 9999, which would overflow a wall time.
-constexpr std::int64_t kLastSecond = 9'000'000'000;
 constexpr std::uint64_t kLastRecordVersion = kLastSecond * 1000;
 
 std::string truncateIdentifier(const std::string& text) {
     return text.substr(0, kMaxIdentifierBytes);
-}
-
-std::optional<base::WallTime> toWallTime(bool present, const alertmanager::TimePb& time) {
-    if (!present || time.seconds() < -kLastSecond || time.seconds() > kLastSecond) {
-        return std::nullopt;
-    }
-    return base::WallTime(std::chrono::seconds(time.seconds()) +
-                          std::chrono::nanoseconds(time.nanos()));
 }
 
 /// Returns Unix milliseconds, or 0 for an unset time or one before the epoch.
@@ -50,41 +37,6 @@ std::uint64_t toRecordVersion(const alertmanager::TimePb& time) {
         toWallTime(true, time).value_or(base::WallTime()));
     return static_cast<std::uint64_t>(
         std::max<std::int64_t>(elapsed.time_since_epoch().count(), 0));
-}
-
-/// The operators of a matcher, indexed by its kind.
-constexpr std::array<const char*, 4> kMatcherOperators = {"=", "=~", "!=", "!~"};
-
-const char* matcherOperator(int kind) {
-    const auto index = static_cast<std::size_t>(kind);
-    return index < kMatcherOperators.size() ? kMatcherOperators[index] : "?";
-}
-
-/// Returns an unassigned kind for an unknown operator.
-int findMatcherKind(std::string_view relation) {
-    return static_cast<int>(
-        std::find(kMatcherOperators.begin(), kMatcherOperators.end(), relation) -
-        kMatcherOperators.begin());
-}
-
-/// Calls `handle` for each length-prefixed record until it returns false.
-template <typename Pb>
-base::Status forEachRecord(base::BytesView data, const auto& handle) {
-    while (!data.empty()) {
-        const auto length = base::takeVarint(data);
-        if (!length || *length > data.size()) {
-            return base::Error{base::phrase("truncated Alertmanager record")};
-        }
-        Pb pb;
-        if (*length > kMaxRecordBytes || !parse(pb, data.first(*length))) {
-            return base::Error{base::phrase("malformed Alertmanager record")};
-        }
-        if (!handle(pb)) {
-            break;
-        }
-        data = data.subspan(*length);
-    }
-    return {};
 }
 
 template <typename Pb, typename T>

@@ -4,6 +4,7 @@
 #include "engine/app_protocols/msgpack_json.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/replica_tracker.h"
+#include "engine/products/alertmanager/silence_schema.h"
 #include "engine/products/future_timestamp.h"
 #include "engine/products/message_json.h"
 
@@ -13,12 +14,9 @@ namespace {
 
 using app_protocols::Field;
 
-void packSilence(app_protocols::Packer& packer, const AlertmanagerSilence& silence) {
-    packer.writeFields(Field{"id", silence.id}, Field{"matchers", formatMatchers(silence)},
-                       Field{"startsAt", formatRecordTime(silence.startsAt)},
-                       Field{"endsAt", formatRecordTime(silence.endsAt)},
-                       Field{"createdBy", silence.createdBy}, Field{"comment", silence.comment});
-}
+/// A replica relays a part only up to this size of its data, because the author sends a larger one
+/// to every replica (cluster/channel.go, OversizedMessage).
+constexpr std::size_t kMaxRelayedBytes = 700;
 
 void packNotification(app_protocols::Packer& packer, const AlertmanagerNotification& entry) {
     packer.writeFields(Field{"groupKey", entry.groupKey}, Field{"receiver", entry.receiver},
@@ -31,17 +29,11 @@ base::Bytes transcodePart(const AlertmanagerPart& part, AlertmanagerKey::Kind ki
     base::Bytes out;
     app_protocols::Packer packer(out);
     const auto writeData = [&] {
-        switch (kind) {
-            case AlertmanagerKey::Kind::Silences:
-                return packRecords(packer,
-                                   decodeSilences(part.data, app_protocols::kMaxDecodedRecords),
-                                   packSilence, part.data);
-            case AlertmanagerKey::Kind::Notifications:
-                return packRecords(
-                    packer, decodeNotifications(part.data, app_protocols::kMaxDecodedRecords),
-                    packNotification, part.data);
-            case AlertmanagerKey::Kind::Flushes:
-                return packer.writeBytes(part.data);
+        if (kind == AlertmanagerKey::Kind::Notifications) {
+            packRecords(packer, decodeNotifications(part.data, app_protocols::kMaxDecodedRecords),
+                        packNotification, part.data);
+        } else {
+            packer.writeBytes(part.data);
         }
     };
     packer.writeFields(Field{"key", part.key}, Field{"data", writeData});
@@ -178,9 +170,11 @@ public:
             return std::nullopt;
         }
         const AlertmanagerKey key = *parsePartKey(part->key);
-        MessageDescription message{describePart(key)};
+        MessageDescription message{.format = describePart(key), .identifiesProduct = true};
         if (key.kind == AlertmanagerKey::Kind::Silences) {
             message.summary = summarizeSilences(part->data);
+            message.needsAllRecipients = part->data.size() > kMaxRelayedBytes;
+            message.schema = &getSilenceSchema();
         }
         return message;
     }
@@ -195,7 +189,13 @@ public:
 
     std::optional<std::string> convertToJson(base::BytesView message) const override {
         const AlertmanagerPart part = *decodePart(message);
-        return app_protocols::msgpackToJson(transcodePart(part, parsePartKey(part.key)->kind));
+        const AlertmanagerKey::Kind kind = parsePartKey(part.key)->kind;
+        if (kind == AlertmanagerKey::Kind::Silences) {
+            if (const std::optional<json::Value> value = getSilenceSchema().decode(message)) {
+                return json::write(*value);
+            }
+        }
+        return app_protocols::msgpackToJson(transcodePart(part, kind));
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {

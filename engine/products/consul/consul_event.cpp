@@ -1,7 +1,6 @@
 #include "engine/products/consul/consul_event.h"
 
 #include "engine/app_protocols/serf/msgpack.h"
-#include "engine/base/random.h"
 
 namespace swimscope::products {
 
@@ -17,16 +16,6 @@ void appendFilter(const char* option, const std::string& filter, std::string& te
 }
 
 }  // namespace
-
-std::string makeConsulEventId(std::uint64_t seed) {
-    base::Bytes bytes(16);
-    base::Random(seed).fill(bytes);
-    std::string id = base::toHex(bytes);
-    for (const std::size_t position : {20U, 16U, 12U, 8U}) {
-        id.insert(position, 1, '-');
-    }
-    return id;
-}
 
 void wrapConsulEvent(app_protocols::UserEvent& event, const std::string& id) {
     base::Bytes wrapped;

@@ -4,6 +4,7 @@
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/serf/serf_state.h"
 #include "engine/products/shell_command.h"
+#include "engine/products/uuid.h"
 
 namespace swimscope::products {
 
@@ -104,7 +105,7 @@ public:
     }
 
     void wrapEvent(app_protocols::UserEvent& event, std::uint64_t seed) const override {
-        wrapConsulEvent(event, makeConsulEventId(seed));
+        wrapConsulEvent(event, makeUuid(seed));
     }
 
     void unwrapEvent(app_protocols::UserEvent& event) const override { unwrapConsulEvent(event); }

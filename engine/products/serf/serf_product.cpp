@@ -45,7 +45,9 @@ std::optional<MessageDescription> SerfProduct::describeMessage(base::BytesView b
     if (!app_protocols::looksLikeSerfMessage(bytes)) {
         return std::nullopt;
     }
-    return MessageDescription{std::string("Serf ") + app_protocols::serfTypeName(bytes[0])};
+    return MessageDescription{
+        .format = std::string("Serf ") + app_protocols::serfTypeName(bytes[0]),
+        .identifiesProduct = true};
 }
 
 std::optional<std::string> SerfProduct::convertToJson(base::BytesView message) const {

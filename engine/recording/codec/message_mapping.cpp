@@ -1,3 +1,6 @@
+#include <algorithm>
+
+#include "engine/base/redactor.h"
 #include "engine/events/journal_text.h"
 #include "engine/recording/codec/mapping.h"
 
@@ -74,6 +77,11 @@ void mapMessageContent(Mapper& mapper, pb::MessageRecord& pb, events::MessageRec
     if (mapper.omitsPayloads()) {
         value.truncatePayload(0);
     }
+    // A masked payload would look complete, and could be sent again with its asterisks.
+    const std::string_view text = base::asText(*value.payload);
+    const std::string masked = base::maskKnownKeys(text);
+    value.truncatePayload(
+        static_cast<std::size_t>(std::ranges::mismatch(text, masked).in1 - text.begin()));
     value.payload.modify([&](base::Bytes& payload) {
         value.omitted += mapper.redact(payload);
         pb.set_payload(convert(mapper, pb.payload(), payload));

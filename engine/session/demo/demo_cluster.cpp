@@ -71,7 +71,7 @@ struct DemoNetwork {
     const LiveSettings settings;
     net::Loop loop;
     RelayPolicy relays;
-    const std::shared_ptr<DemoTraffic> traffic = std::make_shared<DemoTraffic>();
+    const std::shared_ptr<PeerTraffic> traffic = std::make_shared<PeerTraffic>();
     std::vector<std::unique_ptr<DemoHost>> hosts;
     bool isPartitioned = false;
     std::thread thread;
@@ -169,7 +169,7 @@ public:
 
     std::vector<DemoNode> nodes() const override;
     std::vector<ExampleProgram> examplePrograms() const override;
-    std::shared_ptr<DemoTraffic> traffic() const override { return m_network->traffic; }
+    std::shared_ptr<PeerTraffic> traffic() const override { return m_network->traffic; }
     bool isRelaying() const override;
     bool canStopRelaying() const override { return !usesSerfProtocol(m_network->settings.app); }
     void setRelaying(bool isEnabled) override;

@@ -61,9 +61,9 @@ public:
     /// encrypted.
     virtual std::vector<ExampleProgram> examplePrograms() const = 0;
 
-    /// Returns the value for SessionContext::demoTraffic: the UDP packets that the nodes send, and
+    /// Returns the value for SessionContext::peerTraffic: the UDP packets that the nodes send, and
     /// those that they receive from other programs. A packet that a fault drops is not included.
-    virtual std::shared_ptr<DemoTraffic> traffic() const = 0;
+    virtual std::shared_ptr<PeerTraffic> traffic() const = 0;
 
     /// Returns true if the nodes gossip a received broadcast again, which is the default.
     virtual bool isRelaying() const = 0;

@@ -10,9 +10,9 @@
 #include "engine/net/port_holder.h"
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/demo/demo_identity.h"
-#include "engine/session/demo/demo_traffic.h"
 #include "engine/session/demo/fault_injector.h"
 #include "engine/session/demo/relay_policy.h"
+#include "engine/session/live/traffic/peer_traffic.h"
 
 namespace swimscope::session {
 
@@ -28,7 +28,7 @@ public:
         std::function<bool(const base::Endpoint& address)> isGuest;
         /// These are shared by all hosts and must outlive them.
         RelayPolicy& relays;
-        DemoTraffic& traffic;
+        PeerTraffic& traffic;
         /// If true, the node sends one broadcast when the first program outside the demo joins.
         bool sendsFirstBroadcast = false;
     };

@@ -89,6 +89,12 @@ poller::MemberViewRef findNearestView(const diagnosis::ClusterStatus& status,
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
     m_now = now;
     m_id = id;
+    if (auto* broadcast = std::get_if<BroadcastCommand>(&command);
+        broadcast && !broadcast->envelope) {
+        const std::set<diagnosis::Recipient> peers =
+            m_modes.isAdmitted() ? findRecipients() : std::set<diagnosis::Recipient>();
+        broadcast->envelope = diagnosis::prefersEnvelope({peers.begin(), peers.end()});
+    }
     std::optional<events::MessageRecord> sent = describeSentMessage(id, command);
     const bool sendsMessage = sent.has_value();
     if (sendsMessage) {
@@ -297,12 +303,12 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
     // checked last, because the error for a known node is more precise.
     recipients.push_back({&findClusterApplication()});
     for (const diagnosis::Recipient& recipient : recipients) {
-        if (auto status = recipient.checkMessage(broadcast.payload, broadcast.envelope); !status) {
+        if (auto status = recipient.checkMessage(broadcast.payload, *broadcast.envelope); !status) {
             reply(false, status.error());
             return;
         }
     }
-    if (!broadcast.envelope) {
+    if (!*broadcast.envelope) {
         sendBroadcast(events::Delivery::Broadcast, swim::Broadcast{broadcast.payload});
         return;
     }

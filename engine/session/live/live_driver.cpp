@@ -50,6 +50,11 @@ public:
                     m_engine.inspectsAllDatagrams()});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
+        if (m_engine.inspectsAllDatagrams()) {
+            m_driver->setConnectHandler([this](const base::Endpoint& source) {
+                m_engine.addOwnConnection(m_loop.now(), source);
+            });
+        }
     }
     void start() override { m_driver->start(); }
     void flush() override { m_driver->flush(); }

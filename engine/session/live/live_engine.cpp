@@ -16,8 +16,8 @@ LiveEngine::LiveEngine(base::Instant now, SessionConfig config, Environment& env
       m_commands(m_config.settings, environment, m_monitor, m_modes, m_sampler, m_outbox),
       m_keys(m_config, m_monitor, m_modes, m_outbox),
       m_clocks(environment.clocksAt(now)) {
-    if (m_config.context.demoTraffic && m_config.context.packets) {
-        m_demoCapture.emplace(m_config, m_monitor, m_modes, m_outbox);
+    if (m_config.context.peerTraffic && m_config.context.packets) {
+        m_peerCapture.emplace(m_config, environment, m_monitor, m_modes, m_outbox);
     }
 }
 
@@ -80,11 +80,15 @@ void LiveEngine::drain(base::Instant now) {
 }
 
 bool LiveEngine::inspectPacket(base::Instant now, capture::Packet& packet) {
-    if (m_demoCapture) {
-        return m_demoCapture->inspectOwnPacket(now, packet);
+    if (m_peerCapture) {
+        return m_peerCapture->inspectOwnPacket(now, packet);
     }
     m_outbox.tagger().tag(now, packet);
     return true;
+}
+
+void LiveEngine::addOwnConnection(base::Instant now, const base::Endpoint& source) {
+    m_peerCapture->addOwnConnection(now, source);
 }
 
 base::Instant LiveEngine::deadline() const {
@@ -92,7 +96,7 @@ base::Instant LiveEngine::deadline() const {
                      m_monitor.deadline().value_or(m_nextTick),
                      m_sampler.deadline().value_or(m_nextTick),
                      m_outbox.deadline().value_or(m_nextTick),
-                     m_demoCapture ? m_demoCapture->deadline() : m_nextTick,
+                     m_peerCapture ? m_peerCapture->deadline() : m_nextTick,
                      m_outbox.recipients().deadline().value_or(m_nextTick)});
 }
 
@@ -109,8 +113,8 @@ void LiveEngine::expire(base::Instant now) {
         m_outbox.flush();
         drain(now);
     }
-    if (m_demoCapture && isDue(m_demoCapture->deadline())) {
-        m_demoCapture->expire(now);
+    if (m_peerCapture && isDue(m_peerCapture->deadline())) {
+        m_peerCapture->expire(now);
     }
     if (isDue(m_modes.deadline())) {
         m_modes.expire(now);

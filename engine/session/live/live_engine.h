@@ -3,9 +3,9 @@
 #include <optional>
 #include <vector>
 
-#include "engine/session/demo/demo_capture.h"
 #include "engine/session/live/command_runner.h"
 #include "engine/session/live/key_reloader.h"
+#include "engine/session/live/traffic/peer_capture.h"
 #include "engine/session/session_state.h"
 
 namespace swimscope::session {
@@ -45,7 +45,9 @@ public:
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     /// See capture::Tap::Sources::inspect. A transport may call this during any other input.
     bool inspectPacket(base::Instant now, capture::Packet& packet);
-    bool inspectsAllDatagrams() const { return m_demoCapture.has_value(); }
+    bool inspectsAllDatagrams() const { return m_peerCapture.has_value(); }
+    /// Reports the source of an outbound TCP connection. Requires inspectsAllDatagrams().
+    void addOwnConnection(base::Instant now, const base::Endpoint& source);
 
     bool hasEnded() const { return m_modes.hasEnded(); }
     SessionState state() const;
@@ -68,7 +70,7 @@ private:
     CommandRunner m_commands;
     KeyReloader m_keys;
     ClockJumpDetector m_clocks;
-    std::optional<DemoCapture> m_demoCapture;
+    std::optional<PeerCapture> m_peerCapture;
     base::Instant m_nextTick{};
     /// Time of the last command or non-routine node event, and of the last periodic work.
     base::Instant m_lastActivity{};

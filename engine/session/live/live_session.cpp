@@ -1,7 +1,9 @@
 #include <utility>
 
+#include "engine/capture/packet_queue.h"
 #include "engine/session/engine_session.h"
 #include "engine/session/live/live_driver.h"
+#include "engine/session/live/traffic/peer_traffic.h"
 #include "engine/session/remote/remote_driver.h"
 #include "engine/session/settings.h"
 
@@ -33,7 +35,7 @@ events::Capabilities findCapabilities(const LiveSettings& settings) {
                 .commandBlockReason =
                     base::phrase("Not available while attached to a service, which is read-only")};
     }
-    return {.hasPeerTraffic = settings.isDemo(),
+    return {.hasPeerTraffic = settings.isDemo() || !settings.capture.empty(),
             .canAlert = !settings.isDemo(),
             .packets = settings.isRemote() ? Packets::OnRequest : Packets::Background};
 }
@@ -45,6 +47,16 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     log.logStep("starting with " + describeSettings(settings));
     if (settings.recording && settings.recording->seeds.empty()) {
         settings.recording->seeds = settings.seeds;
+    }
+    if (!settings.capture.empty() && !context.peerTraffic) {
+        auto traffic = PeerTraffic::readPipe(settings.capture);
+        if (!traffic) {
+            return base::Error{traffic.error()};
+        }
+        context.peerTraffic = *std::move(traffic);
+    }
+    if (context.peerTraffic && !context.packets) {
+        context.packets = std::make_shared<capture::PacketQueue>();
     }
     auto checked = checkSettings(settings, std::move(context));
     if (!checked) {

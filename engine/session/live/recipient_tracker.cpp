@@ -249,7 +249,8 @@ void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {
     }
     const events::MessageRecord& record = sending->second.record;
     m_tagger.recordSend(record, bytes);
-    if (record.delivery != events::Delivery::Reliable) {
+    // The recipient of a TCP message can relay it by gossip.
+    if (record.delivery != events::Delivery::Reliable || m_records.seesTransmissions()) {
         m_records.addSentBytes(record.id, bytes);
     }
 }

@@ -295,7 +295,10 @@ void map(Mapper& mapper, pb::SendCommand& pb, SendCommand& value) {
 
 void map(Mapper& mapper, pb::BroadcastCommand& pb, BroadcastCommand& value) {
     MAP_FIELD(content_type, contentType);
-    MAP_FIELD(envelope, envelope);
+    if (mapper.isDecoding) {
+        value.envelope.reset();
+    }
+    MAP_IF_PRESENT(MAP_FIELD, envelope, envelope);
     mapData(mapper, value.payload);
 }
 

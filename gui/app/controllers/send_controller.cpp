@@ -16,6 +16,7 @@
 #include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/console/message_composer.h"
+#include "gui/pages/console/message_inspector.h"
 #include "gui/pages/findings/finding_card.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/timeline/timeline_page.h"
@@ -146,9 +147,15 @@ void SendController::updateRecipients() {
     });
     const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;
+    std::set<std::uint16_t> ports;
     for (const NodeName& name : std::as_const(peers)) {
-        applications.insert(name, findRecipient(*m_bridge.nodes().record(name), cluster));
+        const NodeRecord& record = *m_bridge.nodes().record(name);
+        applications.insert(name, findRecipient(record, cluster));
+        ports.insert(record.status.address().port);
     }
+    ports.erase(0);
+    m_widgets.pages->messages().inspector().setCaptureCommand(
+        m_bridge.status().formatCaptureCommand(ports));
     m_widgets.pages->messages().composer().setNodes(peers, applications);
     refresh();
 }

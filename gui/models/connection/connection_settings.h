@@ -13,7 +13,7 @@ namespace swimscope::capture {
 class PacketQueue;
 }
 namespace swimscope::session {
-class DemoTraffic;
+class PeerTraffic;
 }
 
 namespace swimscope::gui {
@@ -69,7 +69,7 @@ struct ConnectionSettings : session::LiveSettings {
 
     std::vector<std::string> askpassEnvironment;
     std::shared_ptr<capture::PacketQueue> packets;
-    std::shared_ptr<session::DemoTraffic> demoTraffic;
+    std::shared_ptr<session::PeerTraffic> peerTraffic;
 
     events::Capabilities capabilities() const;
     bool hasSeeds() const { return !seeds.empty() || kube(); }

@@ -50,6 +50,9 @@ QString MessageDraft::error() const {
     if (QString refusal = recipientError(); !refusal.isEmpty()) {
         return refusal;
     }
+    if (needsAllRecipients() && message.nodes.size() < applications.size()) {
+        return tr("A node does not relay a message of this size. Enter the recipient “all”.");
+    }
     if (!isDirect && message.delivery != Delivery::Broadcast && message.name.isEmpty()) {
         return message.delivery == Delivery::Query ? tr("Enter a name for the query.")
                                                    : tr("Enter a name for the user event.");
@@ -76,6 +79,10 @@ QString MessageDraft::recipientError() const {
     if (message.delivery == events::Delivery::Query) {
         return {};
     }
+    if (payloadError && message.delivery != events::Delivery::UserEvent) {
+        // Invalid input has no bytes to check.
+        return {};
+    }
     std::set<diagnosis::Recipient> recipients;
     for (const NodeName& node : message.nodes) {
         recipients.insert(applications.value(node));
@@ -85,9 +92,8 @@ QString MessageDraft::recipientError() const {
     }
     const bool isEvent = message.delivery == events::Delivery::UserEvent;
     for (const diagnosis::Recipient& recipient : recipients) {
-        // Do not report an empty message as a recipient error if the recipient accepts text.
-        // error() has a separate message for an empty payload.
-        if (!isEvent && recipient.acceptsAnyPayload() && message.payload.isEmpty()) {
+        // An empty draft is no error of a recipient that accepts some direct message.
+        if (!isEvent && recipient.checkNonMemberMessage() && message.payload.isEmpty()) {
             continue;
         }
         const base::Status status =
@@ -98,6 +104,12 @@ QString MessageDraft::recipientError() const {
         }
     }
     return {};
+}
+
+bool MessageDraft::needsAllRecipients() const {
+    return isDirectDelivery(message.delivery) && !message.nodes.isEmpty() &&
+           applications.value(message.nodes.first())
+               .needsAllRecipients(toBytesView(message.payload));
 }
 
 int MessageDraft::encodedSize() const {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/app_protocols/display_tags.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
 #include "gui/models/common/engine_text.h"
@@ -56,6 +57,15 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                        QString::fromStdString(json::write(decoded.value, json::Layout::Indented))};
 }
 
+std::optional<QString> formatSortedJson(const QByteArray& payload) {
+    app_protocols::DecodedPayload decoded = app_protocols::decodePayload(toBytesView(payload));
+    if (!decoded.isStructured()) {
+        return std::nullopt;
+    }
+    app_protocols::sortEntries(decoded.value);
+    return QString::fromStdString(json::write(decoded.value, json::Layout::Indented));
+}
+
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {
     const int offsetDigits = start + payload.size() > 0x10000 ? 6 : 4;
     QByteArrayList lines;
@@ -100,6 +110,12 @@ QString formatLineDiff(const QString& before, const QString& after) {
         right = right.subspan(added);
     }
     return out.join(u'\n');
+}
+
+qsizetype countChangedLines(const QString& diff) {
+    return std::ranges::count_if(QStringView(diff).split(u'\n'), [](QStringView line) {
+        return line.startsWith(u'+') || line.startsWith(u'-');
+    });
 }
 
 }  // namespace swimscope::gui

@@ -17,6 +17,10 @@ struct PayloadJson {
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId = {});
 
+/// Returns indented JSON in which the order of keys and entries does not depend on the payload, or
+/// nullopt unless the payload is structured.
+std::optional<QString> formatSortedJson(const QByteArray& payload);
+
 /// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first
 /// offset.
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start = 0);
@@ -24,5 +28,8 @@ QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype sta
 /// Returns the lines that differ, prefixed with "- " for `before` and "+ " for `after`, with a few
 /// lines of context. The cost is linear, so the result is not always the shortest.
 QString formatLineDiff(const QString& before, const QString& after);
+
+/// Returns the number of added and removed lines in a result of formatLineDiff().
+qsizetype countChangedLines(const QString& diff);
 
 }  // namespace swimscope::gui

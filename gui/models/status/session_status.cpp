@@ -117,8 +117,14 @@ MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
     return toMessageSizeLimits(m_payloadLimits.envelope, findSendingProduct(*this));
 }
 
+QString SessionStatus::formatCaptureCommand(const std::set<std::uint16_t>& ports) const {
+    session::LiveSettings current = m_settings;
+    current.mode = m_connectionState.mode;
+    return QString::fromStdString(session::formatCaptureCommand(current, ports));
+}
+
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
-    m_isDemo = settings.isDemo();
+    m_settings = settings;
     m_remote = RemoteStatus(settings);
     m_connectionState = {};
     const bool isFile = settings.file() != nullptr;

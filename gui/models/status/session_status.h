@@ -73,7 +73,7 @@ public:
     const events::Capabilities& capabilities() const { return m_capabilities; }
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
     /// recent connection.
-    bool isDemo() const { return m_isDemo; }
+    bool isDemo() const { return m_settings.isDemo(); }
     /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
     /// optional message wrapper).
     MessageSizeLimits rawPayloadLimits() const;
@@ -89,6 +89,8 @@ public:
     QString commandBlockReason() const;
     /// Returns why the cluster accepts no direct message from a non-member, or an empty string.
     QString nonMemberSendReason() const;
+    /// Returns session::formatCaptureCommand() for the current mode.
+    QString formatCaptureCommand(const std::set<std::uint16_t>& ports) const;
     const SessionMetrics& metrics() const { return m_metrics; }
     const SessionNotices& notices() const { return m_notices; }
     SessionNotices& notices() { return m_notices; }
@@ -118,7 +120,7 @@ private:
     std::optional<NodeName> m_name;
     QString m_address;
     ClusterProperties m_cluster;
-    bool m_isDemo = false;
+    session::LiveSettings m_settings;
     bool m_hasReachedCluster = false;
     events::Capabilities m_capabilities;
     RemoteStatus m_remote;

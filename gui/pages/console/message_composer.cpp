@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/events/payload_decoder.h"
+#include "gui/models/common/text_format.h"
 #include "gui/pages/console/payload_editor.h"
 #include "gui/pages/console/serf_fields.h"
 #include "gui/widgets/style/zoom.h"
@@ -96,11 +98,17 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
         field->installEventFilter(this);
     }
     connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
-    connect(m_showOptions, &QPushButton::clicked, this, &MessageComposer::refresh);
+    connect(m_showOptions, &QPushButton::toggled, this, [this](bool isChecked) {
+        m_editor->setExpanded(isChecked);
+        refresh();
+    });
     connect(m_recipients, &RecipientField::changed, this, &MessageComposer::refresh);
     connect(m_serfFields, &SerfFields::changed, this, &MessageComposer::refresh);
     connect(m_editor, &PayloadEditor::changed, this, &MessageComposer::refresh);
-    connect(m_envelope, &QCheckBox::toggled, this, &MessageComposer::refresh);
+    connect(m_envelope, &QCheckBox::toggled, this, [this](bool isChecked) {
+        m_envelopeChoice = isChecked;
+        refresh();
+    });
     setAccessibleName(tr("New message"));
     selectOfferedDelivery(/*isReset=*/true);
 }
@@ -131,7 +139,8 @@ void MessageComposer::updateWrapping() {
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
     const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
     const bool fits = m_form->width() - addressWidth >= scaled(kMinPayloadRowWidth);
-    m_fields->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
+                                                           : QBoxLayout::TopToBottom);
 }
 
 void MessageComposer::makeForm() {
@@ -186,12 +195,29 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
     setDelivery(message.delivery);
     m_recipients->setRecipients(message.nodes);
     m_serfFields->load(message);
-    m_envelope->setChecked(message.envelope);
+    m_envelopeChoice = message.envelope;
     m_editor->setPayload(message.payload);
+}
+
+void MessageComposer::editMessage(OutgoingMessage message) {
+    const auto source = events::toJsonSource(toBytesView(message.payload));
+    const bool isProductMessage = source && source->schema != nullptr;
+    if (isProductMessage) {
+        // The recipient relays the message, so one lost packet would lose it for all nodes.
+        message.delivery = events::Delivery::Reliable;
+        if (toDraft(message).needsAllRecipients()) {
+            message.nodes.clear();
+        }
+    }
+    setMessage(message);
+    if (source) {
+        m_showOptions->setChecked(true);
+    }
 }
 
 void MessageComposer::clearDraft() {
     setMessage({});
+    m_envelopeChoice.reset();
     m_history.clear();
     m_recipients->clear();
     selectOfferedDelivery(/*isReset=*/true);
@@ -259,6 +285,13 @@ bool MessageComposer::canUseEnvelope() const {
     return std::ranges::any_of(m_applications, &diagnosis::Recipient::isSwimscope);
 }
 
+bool MessageComposer::usesEnvelope() const {
+    const bool isDefault =
+        delivery() == events::Delivery::Broadcast &&
+        diagnosis::prefersEnvelope({m_applications.begin(), m_applications.end()});
+    return m_envelopeChoice.value_or(isDefault) && canUseEnvelope();
+}
+
 void MessageComposer::selectOfferedDelivery(bool isReset) {
     const QList<events::Delivery> offered = offeredDeliveries();
     const events::Delivery selected = isReset ? offered.first() : delivery();
@@ -288,7 +321,7 @@ MessageDraft MessageComposer::draft() const {
     if (hasSerfName(message.delivery)) {
         m_serfFields->store(message);
     } else {
-        message.envelope = m_envelope->isChecked() && canUseEnvelope();
+        message.envelope = usesEnvelope();
     }
     if (hasRecipientList(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
@@ -377,6 +410,7 @@ void MessageComposer::refresh() {
     const auto count = static_cast<int>(current.message.nodes.size());
     m_send->setText(count > 1 ? tr("Send to %n node(s)", nullptr, count) : tr("Send"));
     setDisabledReason(*m_send, error);
+    updateWrapping();
 }
 
 void MessageComposer::refreshLock(const MessageDraft& current) {
@@ -400,6 +434,8 @@ void MessageComposer::refreshLock(const MessageDraft& current) {
 void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     const bool isSerf = hasSerfName(message.delivery);
     m_serfFields->setVisible(isSerf);
+    const QSignalBlocker blocker(m_envelope);
+    m_envelope->setChecked(message.envelope);
     m_envelope->setVisible(!isSerf && canUseEnvelope());
     m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
     // An option that changes the message must be evident while the row is hidden.
@@ -417,9 +453,16 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     const bool isRejected = !isLocked && !error.isEmpty();
     const bool isInputError = isRejected && (hasInput || !current.recipientError().isEmpty());
     const bool showsError = isLocked || isInputError;
-    m_noteRow->setVisible(!m_form->isHidden() && (showsError || m_showOptions->isChecked()));
+    const bool hasNote = showsError || m_showOptions->isChecked() || !m_editor->note().isEmpty();
+    m_noteRow->setVisible(!m_form->isHidden() && hasNote);
     if (showsError) {
         m_note->setText(error);
+    } else if (!m_editor->note().isEmpty()) {
+        m_note->setText(m_editor->note());
+    } else if (m_editor->isGuess()) {
+        m_note->setText(tr("The format is a guess. Right-click to decode it in another way."));
+    } else if (method == events::Delivery::Broadcast && current.message.envelope) {
+        m_note->setText(tr("Swimscope nodes relay a broadcast that has the envelope."));
     } else if (hasSerfName(method)) {
         m_note->setText(SerfFields::describe(current));
     } else if (method == events::Delivery::Broadcast) {
@@ -481,8 +524,8 @@ void MessageComposer::focusInEvent(QFocusEvent*) {
     }
 }
 
-/// Enter sends from the payload. Ctrl+Enter also sends from the other fields, where
-/// Enter has its own function.
+/// Enter sends from the payload, unless that is expanded to several lines. Ctrl+Enter also sends
+/// from the other fields, where Enter has its own function.
 bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) {
         return false;
@@ -492,12 +535,15 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     const bool isInPayload = watched == &m_editor->textEdit();
     if (press.key() == Qt::Key_Up || press.key() == Qt::Key_Down) {
         const int step = press.key() == Qt::Key_Up ? -1 : 1;
-        return isInPayload && !modifiers && recall(step);
+        const bool canRecall = isInPayload && !modifiers && !m_editor->isDocument();
+        return canRecall && recall(step);
     }
     if (press.key() != Qt::Key_Return && press.key() != Qt::Key_Enter) {
         return false;
     }
-    if (isInPayload && modifiers == Qt::ShiftModifier) {
+    const bool isLineBreak =
+        modifiers == Qt::ShiftModifier || (!modifiers && m_editor->isDocument());
+    if (isInPayload && isLineBreak) {
         m_editor->textEdit().insertPlainText(QStringLiteral("\n"));
         return true;
     }

@@ -49,6 +49,9 @@ public:
     void setTarget(const NodeName& node);
     /// Replaces the whole draft.
     void setMessage(const OutgoingMessage& message);
+    /// Like setMessage(), for the edit of a listed message. Expands the editor for a structured
+    /// payload, and addresses a product's message as that product requires.
+    void editMessage(OutgoingMessage message);
     void clearDraft();
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
@@ -95,6 +98,7 @@ private:
     static QString deliveryName(events::Delivery method);
     static QString describeDelivery(events::Delivery method);
     bool canUseEnvelope() const;
+    bool usesEnvelope() const;
     /// Lists the offered delivery methods. Selects the first one if `isReset` is set or the
     /// selected method is not offered.
     void selectOfferedDelivery(bool isReset);
@@ -120,6 +124,8 @@ private:
     QWidget* m_options;
     QPushButton* m_showOptions;
     QCheckBox* m_envelope;
+    /// Unset until the user or a loaded message has selected or cleared the envelope.
+    std::optional<bool> m_envelopeChoice;
     SerfFields* m_serfFields;
     PayloadEditor* m_editor;
     QWidget* m_noteRow;

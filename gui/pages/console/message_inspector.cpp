@@ -1,5 +1,7 @@
 #include "gui/pages/console/message_inspector.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -52,11 +54,12 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
         new WrappingLabel(body, QStringLiteral("messageDetails"), FontRole::Small, "secondary");
     m_resendToUnknown = makeButton(body, QStringLiteral("resendToUnknownButton"));
     m_delivery = new DeliveryView(m_resendToUnknown, body);
-    makeColumnLayout(body,
-                     {m_title, m_origin, Spacing{6}, makeButtons(), Spacing{10},
-                      makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}),
-                      m_payload->editor(), m_details, Spacing{12}, m_delivery, Stretch{}},
-                     {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
+    makeColumnLayout(
+        body,
+        {m_title, m_origin, Spacing{6}, makeButtons(), Spacing{10},
+         makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}), m_payload->editor(),
+         m_details, Spacing{12}, m_delivery, makeCaptureOffer(), Stretch{}},
+        {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
     m_scroll = makeScrollArea(this, QStringLiteral("messageScroll"), body);
     m_scroll->setAccessibleName(accessibleName());
     enableKeyboardScrolling(*m_scroll);
@@ -100,6 +103,46 @@ QWidget* MessageInspector::makeButtons() {
     return row;
 }
 
+QWidget* MessageInspector::makeCaptureOffer() {
+    m_captureOffer = makeWidget<QWidget>(this, QStringLiteral("captureOffer"));
+    auto* text = new WrappingLabel(m_captureOffer, QStringLiteral("captureOfferText"),
+                                   FontRole::Small, "secondary");
+    text->setText(
+        tr("The path between the nodes is unknown. To see that of later messages, run "
+           "this on a host of the cluster:"));
+    m_captureCommand =
+        new WrappingLabel(m_captureOffer, QStringLiteral("captureOfferCommand"), FontRole::Small);
+    QPushButton* copy = makeButton(m_captureOffer, QStringLiteral("captureOfferCopy"));
+    copy->setText(tr("Copy command"));
+    connect(copy, &QPushButton::clicked, this,
+            [this] { QGuiApplication::clipboard()->setText(m_command); });
+    makeColumnLayout(m_captureOffer, {text, m_captureCommand, {copy, 0, Qt::AlignLeft}},
+                     {.margins = {0, 8, 0, 0}, .spacing = 6});
+    m_captureOffer->hide();
+    return m_captureOffer;
+}
+
+void MessageInspector::setCaptureCommand(const QString& command) {
+    if (m_command != command) {
+        m_command = command;
+        m_captureCommand->setText(command);
+        refreshCaptureOffer();
+    }
+}
+
+void MessageInspector::refreshCaptureOffer() {
+    if (!m_message) {
+        return;
+    }
+    // A peer's UDP message can be a broadcast.
+    const bool isPeerPacket =
+        m_message->delivery == events::Delivery::BestEffort && !m_message->isOutgoing();
+    const bool isGossip =
+        !isDirectDelivery(m_message->delivery) && m_message->delivery != events::Delivery::Response;
+    const bool lacksPath = m_message->transmissions.empty() && m_message->error.empty();
+    m_captureOffer->setVisible(!m_command.isEmpty() && lacksPath && (isGossip || isPeerPacket));
+}
+
 void MessageInspector::setMessage(const events::MessageRef& message) {
     const events::MessageRef previous = std::exchange(m_message, message);
     if (!message) {
@@ -133,7 +176,7 @@ void MessageInspector::editAsNew() {
     }
     OutgoingMessage draft = OutgoingMessage::fromRecord(*m_message);
     draft.nodes = ConsoleRow(m_message).nodes();
-    m_composer.setMessage(draft);
+    m_composer.editMessage(draft);
     m_composer.setFocus();
 }
 
@@ -182,6 +225,7 @@ void MessageInspector::refresh() {
     m_payload->toolBar()->setVisible(!m_message->payload->empty());
     m_details->setText(describePayload());
     m_delivery->setMessage(*m_message, m_console);
+    refreshCaptureOffer();
 }
 
 void MessageInspector::refreshButtons() {

@@ -25,12 +25,16 @@ public:
     const events::MessageRef& message() const { return m_message; }
     /// An update of the same message keeps the format and the scroll position.
     void setMessage(const events::MessageRef& message);
+    /// Sets the shell command that shows the paths of messages. Empty offers none.
+    void setCaptureCommand(const QString& command);
 
 Q_SIGNALS:
     void packetsRequested(const events::MessageRecord& message);
 
 private:
     QWidget* makeButtons();
+    QWidget* makeCaptureOffer();
+    void refreshCaptureOffer();
     void replyOrResend();
     void editAsNew();
     QString describeOrigin() const;
@@ -50,6 +54,9 @@ private:
     QLabel* m_details;
     DeliveryView* m_delivery;
     QPushButton* m_resendToUnknown;
+    QWidget* m_captureOffer;
+    QLabel* m_captureCommand;
+    QString m_command;
     events::MessageRef m_message;
 };
 

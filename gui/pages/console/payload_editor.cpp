@@ -5,6 +5,7 @@
 #include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
 #include <QScrollBar>
@@ -13,8 +14,10 @@
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -37,6 +40,9 @@ constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
 QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
     if (syntax == app_protocols::PayloadSource::Syntax::Json) {
         return QStringLiteral("JSON");
+    }
+    if (syntax == app_protocols::PayloadSource::Syntax::Product) {
+        return PayloadEditor::tr("Fields");
     }
     return QString::fromStdString(std::string(app_protocols::syntaxName(syntax)));
 }
@@ -95,6 +101,8 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
                      {.margins = {8, 3, 3, 3}, .spacing = 2});
     makeRowLayout(pane, {{m_text, 1}, {m_encodingPane, 0, Qt::AlignTop}});
 
+    m_text->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_text, &QWidget::customContextMenuRequested, this, &PayloadEditor::showContextMenu);
     connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::applyEdit);
     connect(m_typeByte, &QLineEdit::textChanged, this, &PayloadEditor::applyEdit);
     connect(m_encoding, &QComboBox::currentIndexChanged, this, &PayloadEditor::applyEdit);
@@ -151,6 +159,55 @@ void PayloadEditor::useInlineLayout() {
     fitHeightToText();
 }
 
+void PayloadEditor::setExpanded(bool isExpanded) {
+    m_isExpanded = isExpanded;
+    if (isExpanded && m_view == Json && m_content.error.isEmpty()) {
+        showReading(m_shown);
+    }
+    fitHeightToText();
+}
+
+bool PayloadEditor::isDocument() const {
+    return m_isExpanded && m_text->blockCount() > 1;
+}
+
+bool PayloadEditor::isGuess() const {
+    const bool isReceived = m_view == Json && !m_shown.sample.empty() && !m_shown.text.empty();
+    return isReceived && (m_shown.typeByte || m_shown.syntax == Source::Syntax::Protobuf);
+}
+
+void PayloadEditor::showContextMenu(const QPoint& position) {
+    QMenu* menu = m_text->createStandardContextMenu();
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const int character = m_text->cursorForPosition(position).position();
+    const std::size_t offset =
+        QString::fromStdString(m_shown.text).left(character).toStdString().size();
+    if (m_content.error.isEmpty() && !m_viewButtons[Json]->isHidden()) {
+        const auto readings =
+            app_protocols::listPayloadReadings(toBytesView(m_content.bytes), m_shown, offset);
+        menu->addSeparator();
+        for (const app_protocols::PayloadReading& reading : readings) {
+            const QString name = translatePhrase(reading.name).replace(u'&', QLatin1String("&&"));
+            connect(menu->addAction(tr("Decode as %1").arg(name)), &QAction::triggered, this,
+                    [this, source = reading.source] { showReading(source); });
+        }
+    }
+    menu->popup(m_text->viewport()->mapToGlobal(position));
+}
+
+void PayloadEditor::showReading(const Source& source) {
+    const int position = m_text->verticalScrollBar()->value();
+    m_content.source = m_isExpanded ? app_protocols::indentSource(source) : source;
+    showSource(*m_content.source);
+    m_text->verticalScrollBar()->setValue(position);
+}
+
+PayloadEditor::Content PayloadEditor::toContent(const app_protocols::EncodedPayload& encoded,
+                                                const Source& source) {
+    return {toByteArray(encoded.bytes), translatePhrase(encoded.error), source,
+            translatePhrase(encoded.note)};
+}
+
 void PayloadEditor::useTextOnly() {
     // refresh() and the parent control the visibility of the two containers.
     for (const QWidget* container : {m_viewBar, m_encodingPane}) {
@@ -162,10 +219,11 @@ void PayloadEditor::useTextOnly() {
 
 void PayloadEditor::fitHeightToText() {
     const QTextDocument& document = *m_text->document();
-    const int lines = std::clamp(document.lineCount(), 1, kMaxInlineLines);
     // The font of the widgets is taller than the monospace font, as are the CJK fallback fonts.
     const int lineHeight =
         std::max(fontMetrics().lineSpacing(), m_text->fontMetrics().lineSpacing());
+    const int expandedLines = m_isExpanded ? window()->height() / 3 / lineHeight : 0;
+    const int lines = std::clamp(document.lineCount(), 1, std::max(kMaxInlineLines, expandedLines));
     // QPlainTextEdit scrolls several lines unless they fit with both margins.
     const int extraHeight = lines == 1 ? kInlineExtraHeight : 3 * kInlineTextMargin;
     m_text->setFixedHeight(lines * lineHeight + extraHeight);
@@ -190,19 +248,22 @@ std::optional<QByteArray> PayloadEditor::payload() const {
 }
 
 void PayloadEditor::setPayload(const QByteArray& bytes) {
-    m_content = {.bytes = bytes, .source = app_protocols::toReadableSource(toBytesView(bytes))};
-    showSource(*m_content.source);
+    m_content = {.bytes = bytes};
+    m_text->verticalScrollBar()->setValue(0);
+    showReading(events::toReadableSource(toBytesView(bytes)));
 }
 
 void PayloadEditor::setInput(const Source& source) {
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
-    m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), source};
+    m_content = toContent(app_protocols::encodePayload(source, currentWallTime()), source);
     showSource(source);
 }
 
 void PayloadEditor::clear() {
     if (m_view == File) {
         removeFile();
+    } else if (m_shown.syntax == Source::Syntax::Product) {
+        // The format cannot describe another message.
+        setPayload({});
     } else {
         m_text->clear();
     }
@@ -287,7 +348,7 @@ std::optional<PayloadEditor::Source> PayloadEditor::findSource(View view) const 
         return Source{.syntax = view == Text ? Source::Syntax::Text : Source::Syntax::Json,
                       .typeByte = edited->typeByte};
     }
-    return view == Text ? app_protocols::toTextSource(bytes) : app_protocols::toJsonSource(bytes);
+    return view == Text ? app_protocols::toTextSource(bytes) : events::toJsonSource(bytes);
 }
 
 QString PayloadEditor::checkView(View view) const {
@@ -328,8 +389,11 @@ PayloadEditor::Source PayloadEditor::readSource() const {
     // Use toRawText(), because toPlainText() would replace non-breaking spaces with ordinary ones.
     QString text = m_text->document()->toRawText();
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
-    Source source{.syntax = m_shown.syntax, .text = text.toStdString(), .sample = m_shown.sample};
-    if (m_view == Json) {
+    Source source{.syntax = m_shown.syntax,
+                  .text = text.toStdString(),
+                  .sample = m_shown.sample,
+                  .schema = m_shown.schema};
+    if (m_view == Json && source.syntax != Source::Syntax::Product) {
         source.syntax = static_cast<Source::Syntax>(m_encoding->currentData().toInt());
     }
     if (!m_typeByte->text().isEmpty()) {
@@ -349,8 +413,9 @@ void PayloadEditor::applyEdit() {
         // Empty input is valid in every view, although it is not a JSON value.
         source.syntax = Source::Syntax::Text;
     }
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
-    m_content = {toByteArray(encoded.bytes), translatePhrase(encoded.error), m_shown};
+    const app_protocols::EncodedPayload encoded =
+        app_protocols::encodePayload(source, currentWallTime());
+    m_content = toContent(encoded, m_shown);
     markError(encoded.errorOffset);
     refresh();
 }
@@ -378,7 +443,8 @@ void PayloadEditor::refresh() {
     m_textPane->setVisible(m_view != File);
     m_filePane->setVisible(m_view == File);
     // The hex view includes the type byte in its digits.
-    m_encodingPane->setVisible(m_view == Text || m_view == Json);
+    const bool isProductMessage = m_shown.syntax == Source::Syntax::Product;
+    m_encodingPane->setVisible((m_view == Text || m_view == Json) && !isProductMessage);
     m_encoding->setVisible(m_view == Json);
     Q_EMIT changed();
 }

@@ -31,7 +31,16 @@ public:
     /// Makes the editor as high as its text, up to a few lines, and moves the type byte and the
     /// encoding to viewBar().
     void useInlineLayout();
+    /// Lets the inline layout grow to a third of the window, and indents a binary format.
+    void setExpanded(bool isExpanded);
+    /// Returns true if the editor is expanded and its text has several lines.
+    bool isDocument() const;
     QString viewName() const;
+    /// Returns true if the shown format or its types were guessed from received bytes. The context
+    /// menu offers the alternatives.
+    bool isGuess() const;
+    /// Returns what the encoding changes beyond the user's edit, or an empty string.
+    QString note() const { return m_content.note; }
     /// Returns true if a type byte precedes the payload.
     bool hasEncodingOptions() const;
     /// Returns true if the payload is printable, in any view.
@@ -67,9 +76,14 @@ private:
         QString error{};
         /// The input as last edited, which its view restores. Unset for a file.
         std::optional<Source> source{};
+        QString note{};
     };
 
     static View viewOf(const Source& source);
+    static Content toContent(const app_protocols::EncodedPayload& encoded, const Source& source);
+    void showContextMenu(const QPoint& position);
+    /// Shows another source of the same bytes.
+    void showReading(const Source& source);
     QWidget* makeTextPane(const QString& name, const QString& title);
     QWidget* makeFilePane(const QString& name);
     void makeViewBar(const QString& name, const QString& title);
@@ -104,6 +118,7 @@ private:
     Content m_content;
     Content m_contentBeforeFile;
     bool m_isText = true;
+    bool m_isExpanded = false;
 };
 
 }  // namespace swimscope::gui

@@ -9,8 +9,20 @@ namespace {
 
 using SourceSyntax = PayloadSource::Syntax;
 
+PayloadSource toReadableSource(base::BytesView bytes) {
+    return toJsonSource(bytes).value_or(toHexSource(bytes));
+}
+
 PayloadSource openHexPayload(const char* hex) {
     return toReadableSource(encodePayload({SourceSyntax::Hex, hex}).bytes);
+}
+
+/// Returns the payload in hex after its text was replaced, or the error.
+std::string editHexPayload(const std::string& hex, const std::string& text) {
+    PayloadSource source = openHexPayload(hex.c_str());
+    source.text = text;
+    const EncodedPayload encoded = encodePayload(source);
+    return encoded.error.empty() ? base::toHex(encoded.bytes) : encoded.error.english();
 }
 
 TEST(PayloadSource, EncodesJsonAsMsgpackAfterTheTypeByte) {
@@ -30,9 +42,11 @@ TEST(PayloadSource, LocatesInvalidInput) {
               "Invalid JSON at line 1, column 3: unexpected end of input");
     EXPECT_EQ(error(SourceSyntax::Msgpack, "\"\xff\""), "Invalid JSON at line 1, column 2");
     EXPECT_EQ(error(SourceSyntax::Msgpack, "[18446744073709551616]"),
-              "Invalid integer at line 1, column 2: expected at most 64 bits");
+              "Invalid value: expected an integer of at most 64 bits (line 1, column 2)");
     EXPECT_EQ(error(SourceSyntax::Msgpack, std::string(100'000, '[')),
               "Invalid JSON: too many values or nested levels");
+    const std::string nested = R"({"1": "a\"]", "2": [{}, {"3:bytes": "f"}]})";
+    EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, nested}).errorOffset, nested.find("\"3:"));
     EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 2 03"}).errorOffset, 3u);
     EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 0x"}).errorOffset, 4u);
 }
@@ -82,12 +96,12 @@ const std::string kGobPointTypes =
 const std::string kGobPointValue = "07ff82012c014200";
 
 TEST(PayloadSource, WritesGobWithTheTypesOfASample) {
-    PayloadOptions options;
-    ASSERT_TRUE(options.set("--sample", "05" + kGobPointTypes + kGobPointValue));
-    EXPECT_EQ(base::toHex(*options.encode(R"({"Y":-1})")), "05" + kGobPointTypes + "05ff82020100");
+    const std::string sample = "05" + kGobPointTypes + kGobPointValue;
+    EXPECT_EQ(editHexPayload(sample, R"({"Y":-1})"), "05" + kGobPointTypes + "05ff82020100");
     EXPECT_EQ(openHexPayload((kGobPointTypes + "05ff82020100").c_str()).text, R"({"X":0,"Y":-1})");
-    for (const char* text : {R"({"Z":1})", R"({"X":1.5})", R"({"X":9223372036854775808})", "[]"}) {
-        EXPECT_FALSE(options.encode(text)) << text;
+    for (const char* text :
+         {R"({"Y":1,"Z":1})", R"({"Y":1,"X":1.5})", R"({"Y":1,"X":9223372036854775808})"}) {
+        EXPECT_TRUE(editHexPayload(sample, text).ends_with("(line 1, column 8)")) << text;
     }
     EXPECT_FALSE(encodePayload({SourceSyntax::Gob, "{}"}).error.empty());
 }
@@ -117,18 +131,41 @@ TEST(PayloadSource, KeepsTheValuesOfEveryPayloadWithOneChangedByte) {
     }
 }
 
-TEST(PayloadSource, OpensHexIfJsonWouldChangeAValueOrAType) {
-    for (const char* hex : {
-             "91 c40161",              // bin
-             "91 a1ff",                // bytes in a string
-             "91 d6ff00000001",        // timestamp
-             "91 ca3f800000",          // float32
-             "91 cb7ff8000000000000",  // NaN
-             "81 0102",                // integer key
-             "92 d100c8 ccc8",         // signed and unsigned
-         }) {
-        EXPECT_EQ(openHexPayload(hex).syntax, SourceSyntax::Hex) << hex;
-    }
+TEST(PayloadSource, KeepsTheMsgpackTypesThatJsonLacks) {
+    EXPECT_EQ(editHexPayload("91 c40161", R"(["a","b"])"), "92c40161c40162");
+    EXPECT_EQ(editHexPayload("91 a1ff", R"(["0xfe","0xff","a"])"), "93a1fea1ffa161");
+    EXPECT_EQ(editHexPayload("91 a430786666", R"(["0xfe"])"), "91a430786665");
+    EXPECT_EQ(editHexPayload("91 d6ff00000001", R"(["0xd6ff00000002"])"), "91d6ff00000002");
+    EXPECT_EQ(editHexPayload("91 ca3f800000", "[2]"), "91ca40000000");
+    EXPECT_EQ(editHexPayload("92 cb7ff8000000000000 01", "[null,2]"), "92cb7ff800000000000002");
+    EXPECT_EQ(editHexPayload("81 0102", R"({"3":4,"1":2})"), "8203040102");
+    // The remaining element does not take the types of the removed one.
+    EXPECT_EQ(editHexPayload("92 81a176a161 81a176a1ff", R"([{"v":"0xff"}])"), "9181a176a1ff");
+    EXPECT_EQ(editHexPayload("81 a161a1ff", R"({"b":"0xff"})"), "81a162a1ff");
+    EXPECT_TRUE(editHexPayload("91 d6ff00000001", R"(["0xd6ff"])").starts_with("Invalid value"));
+}
+
+TEST(PayloadSource, OpensHexIfEqualTextHasSeveralTypes) {
+    EXPECT_EQ(openHexPayload("92 d100c8 ccc8").syntax, SourceSyntax::Hex);
+    EXPECT_EQ(openHexPayload("92 a1ff a430786666").syntax, SourceSyntax::Hex);
+}
+
+TEST(PayloadSource, EveryOtherReadingHasTheSameBytes) {
+    const auto listTexts = [](const char* hex, std::string_view cursor) {
+        const base::Bytes bytes = encodePayload({SourceSyntax::Hex, hex}).bytes;
+        const PayloadSource shown = toReadableSource(bytes);
+        std::string texts;
+        for (const auto& reading : listPayloadReadings(bytes, shown, shown.text.find(cursor))) {
+            EXPECT_EQ(encodePayload(reading.source).bytes, bytes) << reading.source.text;
+            texts += reading.source.text;
+        }
+        return texts;
+    };
+    EXPECT_EQ(listTexts("0803 0805 1001", "5"), R"({"1:sint":[-2,-3],"2":1})");
+    EXPECT_EQ(listTexts("1203 01ac02", "2"), R"({"2:packed":[1,300]})");
+    EXPECT_EQ(listTexts("15 0000803f", "2"), R"({"2:fixed32":1065353216})");
+    // Printable text wins the detection.
+    EXPECT_EQ(listTexts("6869", ""), R"({"13":105})");
 }
 
 }  // namespace

@@ -31,8 +31,9 @@ TEST(PayloadDecoder, DecodesAlertmanagerSilence) {
     test::appendProtoField(record, 1, silence);
     record.insert(record.begin(), static_cast<std::uint8_t>(record.size()));
     EXPECT_EQ(decodeToText(test::encodePart({"sil", record}), "alertmanager"),
-              R"(Alertmanager silence {"key":"sil","data":[{"id":"id-1","matchers":"",)"
-              R"("startsAt":"","endsAt":"","createdBy":"","comment":"maintenance"}]})");
+              R"(Alertmanager silence {"key":"sil","data":[{"id":"id-1","matchers":[],)"
+              R"("startsAt":"","endsAt":"","createdBy":"","comment":"maintenance",)"
+              R"("updatedAt":"","expiresAt":""}]})");
 }
 
 TEST(PayloadDecoder, ShowsUndecodableDskitValueInHex) {

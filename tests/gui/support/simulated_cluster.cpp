@@ -175,7 +175,7 @@ public:
     std::vector<session::ExampleProgram> examplePrograms() const override {
         return session::makeExamplePrograms(m_settings, joinAddress());
     }
-    std::shared_ptr<session::DemoTraffic> traffic() const override { return nullptr; }
+    std::shared_ptr<session::PeerTraffic> traffic() const override { return nullptr; }
     bool isRelaying() const override { return m_isRelaying; }
     bool canStopRelaying() const override { return true; }
     void setRelaying(bool isEnabled) override { m_isRelaying = isEnabled; }

@@ -3,12 +3,8 @@ package main
 import (
 	"bytes"
 	"encoding/gob"
-	"encoding/hex"
-	"fmt"
-	"log"
 	"math"
 	"math/rand"
-	"reflect"
 	"time"
 )
 
@@ -85,28 +81,22 @@ func randomGobRecord(random *rand.Rand, depth int) *gobRecord {
 	return record
 }
 
-// checkGob prints a random record in hex. Given the hex of an edit, it instead fails unless the edit
-// differs from that record only in the Revision 42.
-func checkGob(seed int64, edited string) {
+func init() {
 	gob.Register(gobItem{})
 	gob.Register(map[string]float64{})
-	var original bytes.Buffer
-	if err := gob.NewEncoder(&original).Encode(randomGobRecord(rand.New(rand.NewSource(seed)), 5)); err != nil {
-		log.Fatal(err)
-	}
-	if edited == "" {
-		fmt.Println(hex.EncodeToString(original.Bytes()))
-		return
-	}
-	var want, got gobRecord
-	if err := gob.NewDecoder(&original).Decode(&want); err != nil {
-		log.Fatal(err)
-	}
-	if err := gob.NewDecoder(hex.NewDecoder(bytes.NewBufferString(edited))).Decode(&got); err != nil {
-		log.Fatal(err)
-	}
-	want.Revision = 42
-	if !reflect.DeepEqual(want, got) {
-		log.Fatalf("expected %+v, decoded %+v", want, got)
+	recordFormats["gob"] = recordFormat{
+		encode: func(random *rand.Rand) ([]byte, error) {
+			var out bytes.Buffer
+			err := gob.NewEncoder(&out).Encode(randomGobRecord(random, 5))
+			return out.Bytes(), err
+		},
+		decode: func(data []byte, applyEdit bool) (interface{}, error) {
+			var record gobRecord
+			err := gob.NewDecoder(bytes.NewReader(data)).Decode(&record)
+			if applyEdit {
+				record.Revision = editedRevision
+			}
+			return record, err
+		},
 	}
 }

@@ -278,10 +278,11 @@ func main() {
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
-	gobSeed := flag.Int64("gob-seed", 0, "print the gob record with this seed, or check the argument against it")
+	format := flag.String("format", "", "print a random record in this format, or check the argument against it")
+	seed := flag.Int64("seed", 0, "seed of that record")
 	flag.Parse()
-	if *gobSeed != 0 {
-		checkGob(*gobSeed, flag.Arg(0))
+	if *format != "" {
+		checkRecord(*format, *seed, flag.Arg(0))
 		return
 	}
 

@@ -271,8 +271,8 @@ std::optional<base::Phrase> describeAckFormatRisk(const LiveSettings& settings,
                                                   PayloadFormat format) {
     if (format == PayloadFormat::Unknown && !settings.ackPayload) {
         return base::phrase(
-            "The program's ack payload has an unknown format, so the program may fail "
-            "to parse that of the local node (CLI: --ack-payload).");
+            "Swimscope cannot generate an ack payload in the program's format, so the program may "
+            "fail to parse that of the local node (CLI: --ack-payload).");
     }
     if (format != PayloadFormat::Empty && settings.ackPayload &&
         format != app_protocols::detectPayloadFormat(*settings.ackPayload)) {
@@ -288,8 +288,8 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
     const PayloadFormat format = findMetaFormat(peers);
     if (format == PayloadFormat::Unknown && !settings.meta) {
         return base::phrase(
-            "The program's metadata has an unknown format, so the program may fail to parse that "
-            "of the local node (CLI: --meta).");
+            "Swimscope cannot generate metadata in the program's format, so the program may fail "
+            "to parse that of the local node (CLI: --meta).");
     }
     if (format == PayloadFormat::Json && format != app_protocols::detectPayloadFormat(meta)) {
         return base::phrase(

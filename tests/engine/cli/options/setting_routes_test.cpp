@@ -33,8 +33,11 @@ TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
                                 std::pair(PollSubcommand::Members, SettingRoute::Poll),
                                 std::pair(PollSubcommand::Connectivity, SettingRoute::Poll)}) {
         const auto pass = [&command](const SettingValues& values) {
-            return takeSettings(
-                parsePollOptions(command.first, SettingRoutes::toArguments(values, ""), {}));
+            options::Arguments arguments = SettingRoutes::toArguments(values, "");
+            if (command.first == PollSubcommand::Status) {
+                arguments.emplace_back("--watch=5s");
+            }
+            return takeSettings(parsePollOptions(command.first, arguments, {}));
         };
         EXPECT_EQ(SettingRoutes().findFaults(command.second, pass), "");
     }
@@ -43,7 +46,7 @@ TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
 TEST(SettingRoute, SendAppliesOrRejectsEveryRow) {
     const auto pass = [](const SettingValues& values) {
         options::Arguments arguments = SettingRoutes::toArguments(values, "");
-        arguments.insert(arguments.end(), {"--all", "payload"});
+        arguments.insert(arguments.end(), {"--broadcast", "payload"});
         return takeSettings(parseSendOptions(arguments, {}));
     };
     EXPECT_EQ(SettingRoutes().findFaults(SettingRoute::Send, pass), "");
@@ -77,6 +80,7 @@ TEST(SettingRoute, RemoteEngineReceivesTheEffectOfEveryRow) {
         request.settings.source = {};
         request.settings.allowUpload = false;
         request.settings.keyFile.clear();
+        request.settings.capture.clear();
         EXPECT_TRUE(std::get<remote::StartRequest>(*received).settings == request.settings)
             << row.key;
     }

@@ -4,6 +4,7 @@
 
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/events/state_report.h"
+#include "engine/products/uuid.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"
 
@@ -23,10 +24,10 @@ TEST(ConsulEvent, EncodesNameAndPayload) {
 }
 
 TEST(ConsulEvent, IdHasTheUuidFormat) {
-    const std::string id = makeConsulEventId(1);
+    const std::string id = makeUuid(1);
     ASSERT_EQ(id.size(), 36U);
     EXPECT_EQ((std::string{id[8], id[13], id[18], id[23]}), "----");
-    EXPECT_NE(id, makeConsulEventId(2));
+    EXPECT_NE(id, makeUuid(2));
 }
 
 TEST(ConsulEvent, DecodesFiltersAndSkipsUnknownFields) {

@@ -30,7 +30,7 @@ protected:
         packets->setBackground(true);
         packets->setEnabled(true);
         session.emplace(demo->sessionSettings(std::move(settings)),
-                        SessionContext{.packets = packets, .demoTraffic = demo->traffic()});
+                        SessionContext{.packets = packets, .peerTraffic = demo->traffic()});
         ASSERT_EQ(session->error, "");
         ASSERT_TRUE(session->awaitEvent<events::ConnectionState>(
             [](const auto& state) { return state.kind == events::ConnectionState::Kind::Joined; }));

@@ -341,7 +341,7 @@ TEST(JoinChecks, SendsMetadataAndAckPayloadInTheFormatOfThePeers) {
         EXPECT_EQ(program.receivedMeta, Texts{entry.meta});
         EXPECT_EQ(program.receivedAcks, Texts{entry.ack});
         EXPECT_TRUE(app_protocols::isSwimscope(base::asBytes(entry.meta)));
-        EXPECT_FALSE(laptop.hasReported("unknown format"));
+        EXPECT_FALSE(laptop.hasReported("Swimscope cannot generate"));
     }
 }
 
@@ -402,7 +402,7 @@ TEST(JoinChecks, SendsConfiguredPayloadsUnchangedAndWithoutAWarning) {
     laptop.cluster.runFor(5s);
     EXPECT_EQ(program.receivedMeta, Texts{"\x08\x02"});
     EXPECT_EQ(program.receivedAcks, Texts{"\x08\x03"});
-    EXPECT_FALSE(laptop.hasReported("unknown format"));
+    EXPECT_FALSE(laptop.hasReported("Swimscope cannot generate"));
 }
 
 TEST(JoinChecks, JoinsAlertmanagerOnlyWhenForcedAndWithANameThatSortsLast) {

@@ -203,6 +203,40 @@ private Q_SLOTS:
         QVERIFY(first(sent).envelope);
     }
 
+    void broadcastsInTheEnvelopeOnlyAmongSwimscopeNodes() {
+        const swimscope::diagnosis::Recipient swimscopeNode{findProduct("plain"), true};
+        const auto sendsEnvelope = [this] {
+            QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+            editor().setPlainText("hello");
+            pressCtrlEnter();
+            return first(sent).envelope;
+        };
+        m_composer->setNodes({"db-1"}, {{"db-1", swimscopeNode}});
+        QVERIFY(!sendsEnvelope());
+        selectBroadcast();
+        QVERIFY(sendsEnvelope());
+        m_composer->setNodes({"db-1", "go"},
+                             {{"db-1", swimscopeNode}, {"go", {findProduct("plain")}}});
+        QVERIFY(!sendsEnvelope());
+        m_composer->setNodes({"db-1"}, {{"db-1", swimscopeNode}});
+        m_composer->findChild<QCheckBox*>("envelope")->click();
+        QVERIFY(!sendsEnvelope());
+    }
+
+    void editsAStructuredMessageOnSeveralLines() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        const QByteArray withStr8("\x01\x81\xa1k\xd9\x01z");
+        m_composer->editMessage({{"db-1"}, withStr8});
+        QCOMPARE(editor().toPlainText(), "{\n  \"k\": \"z\"\n}");
+        QVERIFY(text("composerNote").contains("guess"));
+        pressCtrlEnter();
+        QCOMPARE(first(sent).payload, withStr8);
+        m_composer->editMessage({{"db-1"}, withStr8});
+        QTest::keyClick(&editor(), Qt::Key_Return);
+        QCOMPARE(sent.count(), 1);
+        QCOMPARE(editor().blockCount(), 4);
+    }
+
     void preservesWhitespace() {
         for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
             QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);

@@ -4,6 +4,7 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
 #include <QTemporaryFile>
@@ -174,6 +175,16 @@ private Q_SLOTS:
         QVERIFY(!m_editor->payload() && m_editor->inputError().contains("\"Y\""));
         m_editor->textEdit().setPlainText(R"({"X":0,"Y":-1})");
         QCOMPARE(bytes().toHex(), types + "05ff82020100");
+    }
+
+    void decodesAFieldInAnotherWayFromTheContextMenu() {
+        m_editor->setPayload("\x08\x03");
+        Q_EMIT m_editor->textEdit().customContextMenuRequested({500, 5});
+        QAction* reading = m_editor->findChild<QMenu*>()->actions().last();
+        QCOMPARE(reading->text(), R"(Decode as "1:sint": -2)");
+        reading->trigger();
+        QCOMPARE(text(), R"({"1:sint":-2})");
+        QCOMPARE(bytes(), "\x08\x03");
     }
 
     void keepsInvalidJsonAsText() {

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "engine/base/bytes.h"
+#include "engine/base/phrase.h"
+#include "engine/json/json.h"
+
+namespace swimscope::app_protocols {
+
+/// The result of converting a JSON value to a binary format.
+struct EncodedValue {
+    base::Bytes bytes{};
+    /// Empty if the value is valid.
+    base::Phrase error{};
+    /// The part of the input that has caused `error`, or null.
+    const json::Value* invalid = nullptr;
+    /// Sentences about the changes that the encoder has added to the user's. Can be empty.
+    base::Phrase note{};
+};
+
+}  // namespace swimscope::app_protocols

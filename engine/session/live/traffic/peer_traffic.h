@@ -1,0 +1,55 @@
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "engine/capture/pcap/pcap_reader.h"
+
+namespace swimscope::session {
+
+/// Carries the packets between other nodes to one session at a time, from the demo cluster's
+/// thread or from a pipe. The producer never waits. Thread-safe.
+class PeerTraffic final : private capture::PayloadSink {
+public:
+    struct Payload {
+        /// Lacks its bytes.
+        capture::TransportPayload header;
+        base::Bytes bytes;
+    };
+    struct Batch {
+        std::vector<Payload> payloads{};
+        /// Number of payloads beyond kMaxPeerTrafficBytes.
+        std::uint64_t dropped = 0;
+        /// True if a port filter has dropped IP fragments.
+        bool lacksFragments = false;
+        /// Set in every batch once the pipe has ended, with the reason if it was an error.
+        std::optional<base::Status> end{};
+    };
+
+    /// Starts a thread that reads a pcap stream from the FIFO `path`, or from standard input for
+    /// "-". Fails if `path` is neither. The destructor waits for that thread, at most about 100 ms.
+    static base::Result<std::shared_ptr<PeerTraffic>> readPipe(const std::string& path);
+    ~PeerTraffic() override;
+
+    /// Appends a UDP packet with the current time.
+    void add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes);
+    Batch take();
+
+private:
+    void handlePayload(const capture::TransportPayload& payload) override;
+    bool handleProgress(const capture::ReadProgress& progress) override;
+
+    std::mutex m_mutex;
+    Batch m_batch;
+    std::size_t m_bytes = 0;
+    std::atomic<bool> m_isStopping = false;
+    std::thread m_reader;
+};
+
+}  // namespace swimscope::session
