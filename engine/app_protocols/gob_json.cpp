@@ -617,7 +617,8 @@ private:
                 out, type.key, isObject ? json::makeString(entry.key) : entry.children[0], field);
             m_lastValue = &entry;
             if (status) {
-                status = write(out, type.element, isObject ? entry : entry.children[1], field);
+                status = write(out, type.element, isObject ? entry : entry.children[1],
+                               isObject ? std::string_view(entry.key) : field);
             }
             if (!status) {
                 return status;

@@ -49,7 +49,7 @@ std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
 
 void addFieldReadings(const PayloadSource& source, std::size_t offset,
                       std::vector<PayloadReading>& readings) {
-    constexpr std::size_t kMaxQuotedBytes = 60;
+    constexpr std::size_t kMaxQuotedBytes = 36;
     std::optional<json::Value> root = json::parseStrictly(source.text, kMaxJsonDepth).value;
     if (!root) {
         return;

@@ -127,7 +127,7 @@ class SendTest(Case):
 
     @in_default_suite
     def test_a_broadcast_joins_only_with_consent_and_then_leaves(self):
-        peer = GoPeer("a", self.network.address())
+        peer = GoPeer("a", self.network.address(), meta="shard=7")
         command = ["send", peer.address, "--bind", self.network.address(), "--name", "local"]
         for options, reason in ((["--broadcast"], b"--force"), (["--event", "x", "--force"], b"Serf")):
             done = self.run_program(*command, *options, "hello")
@@ -136,6 +136,7 @@ class SendTest(Case):
         self.assertEqual(set(peer.members()), {"a"})
         done = self.run_program(*command, "--broadcast", "--force", "--format", "msgpack", "[1]")
         self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn(b"program", done.stderr, "the accepted risk is not shown")
         peer.wait_event("message", hex="9101")
         wait_until(lambda: peer.alive() == {"a"}, "the leave")
 

@@ -9,6 +9,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/message_output.h"
+#include "engine/cli/output/poll_report.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/join_prompt.h"
 #include "engine/diagnosis/product/recipient.h"
@@ -116,6 +117,9 @@ void SendProgram::handle(const events::FeedRecord& record) {
         m_view = list->view;
     } else if (const auto* result = record.as<events::CommandResult>(); result && result->final) {
         handleResult(*result);
+    } else if (const events::JournalEntry* notice = findNotice(record); notice && m_joinState) {
+        // These include the risks that --force has accepted.
+        printError(m_stdio.errors, notice->text.english());
     } else if (const auto* message = record.as<events::MessageRef>();
                message && (*message)->isOutgoing()) {
         m_record = *message;

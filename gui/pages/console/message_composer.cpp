@@ -135,6 +135,13 @@ void MessageComposer::makeOptionsRow() {
 }
 
 void MessageComposer::updateWrapping() {
+    // Beside a document, the button would leave an empty column.
+    QLayout* buttonRow = m_fields->itemAt(m_editor->isDocument() ? 0 : 1)->layout();
+    if (buttonRow->indexOf(m_showOptions) < 0) {
+        m_fields->itemAt(m_editor->isDocument() ? 1 : 0)->layout()->removeWidget(m_showOptions);
+        buttonRow->addWidget(m_showOptions);
+        buttonRow->setAlignment(m_showOptions, Qt::AlignBottom);
+    }
     // QComboBox caches the minimum width of its first items.
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
     const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
@@ -474,7 +481,7 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     }
     setStyleProperty(*m_note, "tone", QLatin1String(isInputError ? "error" : "secondary"));
     m_size->setText(current.sizeText());
-    m_size->setVisible(hasInput);
+    m_size->setVisible(hasInput && !current.payloadError);
     setStyleProperty(*m_size, "tone",
                      QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
 }

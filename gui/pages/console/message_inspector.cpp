@@ -134,13 +134,12 @@ void MessageInspector::refreshCaptureOffer() {
     if (!m_message) {
         return;
     }
-    // A peer's UDP message can be a broadcast.
-    const bool isPeerPacket =
-        m_message->delivery == events::Delivery::BestEffort && !m_message->isOutgoing();
-    const bool isGossip =
-        !isDirectDelivery(m_message->delivery) && m_message->delivery != events::Delivery::Response;
+    // A peer's UDP message can be a broadcast, and a program can relay any message.
+    const bool isFromPeerOverTcp =
+        m_message->delivery == events::Delivery::Reliable && !m_message->isOutgoing();
+    const bool canSpread = !isFromPeerOverTcp && m_message->delivery != events::Delivery::Response;
     const bool lacksPath = m_message->transmissions.empty() && m_message->error.empty();
-    m_captureOffer->setVisible(!m_command.isEmpty() && lacksPath && (isGossip || isPeerPacket));
+    m_captureOffer->setVisible(!m_command.isEmpty() && lacksPath && canSpread);
 }
 
 void MessageInspector::setMessage(const events::MessageRef& message) {
@@ -165,6 +164,7 @@ void MessageInspector::replyOrResend() {
     if (m_message->isOutgoing()) {
         m_composer.send(OutgoingMessage::fromRecord(*m_message));
     } else if (const auto node = findSenderNode(*m_message)) {
+        Q_EMIT pageRequested();
         m_composer.setTarget(*node);
         m_composer.setFocus();
     }
@@ -175,7 +175,12 @@ void MessageInspector::editAsNew() {
         return;
     }
     OutgoingMessage draft = OutgoingMessage::fromRecord(*m_message);
-    draft.nodes = ConsoleRow(m_message).nodes();
+    // A program may ignore a message that names itself, so an overheard one keeps its recipient.
+    const bool isOverheard =
+        !m_message->hasCallback && !m_message->isOutgoing() && !m_message->transmissions.empty();
+    draft.nodes = isOverheard ? toNodeNames({m_message->transmissions.front().to})
+                              : ConsoleRow(m_message).nodes();
+    Q_EMIT pageRequested();
     m_composer.editMessage(draft);
     m_composer.setFocus();
 }

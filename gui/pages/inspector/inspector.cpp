@@ -48,6 +48,7 @@ void Inspector::addView(InspectorView& view) {
         showView(view);
         open();
     });
+    connect(&view, &InspectorView::pageRequested, this, &Inspector::closeOverlay);
     connect(&view, &InspectorView::itemCleared, this, [this, &view] {
         if (m_current == &view) {
             showView(m_overview);

@@ -25,6 +25,8 @@ Q_SIGNALS:
     void itemCleared();
     /// Like itemSelected(), and also opens a hidden inspector. Emit it for Enter or a double click.
     void itemActivated();
+    /// Reports that the work continues in the page, which an overlay must therefore uncover.
+    void pageRequested();
     /// Emitted by the Inspector when the view's item is no longer the current one. The page then
     /// clears its selection.
     void dismissed();

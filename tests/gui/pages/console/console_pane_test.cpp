@@ -258,6 +258,29 @@ private Q_SLOTS:
                  QStringLiteral("hello"));
     }
 
+    void editsAnOverheardMessageForItsRecipient() {
+        swimscope::events::MessageRecord record;
+        record.id = 1;
+        record.delivery = Delivery::BestEffort;
+        record.transmissions = {{.from = "db-1", .to = "web-1"}};
+        m_model->apply(EventBuilder().addMessage(record).take());
+        table().selectRow(0);
+        const QSignalSpy uncovered(&m_view->inspector(), &InspectorView::pageRequested);
+        m_view->findChild<QPushButton*>("editAsNewButton")->click();
+        QCOMPARE(m_view->findChild<QLineEdit*>("recipientText")->accessibleDescription(), "web-1");
+        QCOMPARE(uncovered.count(), 1);
+    }
+
+    void offersTheCaptureCommandForAMessageWithoutAPath() {
+        m_view->inspector().setCaptureCommand("tcpdump");
+        m_model->apply(EventBuilder().sent(1, "web-1", "hello").take());
+        table().selectRow(0);
+        auto* offer = m_view->inspector().findChild<QWidget*>("captureOffer");
+        QVERIFY(!offer->isHidden());
+        m_view->inspector().setCaptureCommand({});
+        QVERIFY(offer->isHidden());
+    }
+
     void doubleClickOpensTheInspectorAndReplyKeepsTheDraft() {
         m_model->apply(EventBuilder().message("web-1", "pong").take());
         editor().setPlainText("my draft");
