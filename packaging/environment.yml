@@ -29,6 +29,7 @@ dependencies:
   - snappy
   - spdlog >=1.15  # Without a bound, the solver selects 1.10, which current compilers reject.
   - tomlplusplus
+  - yaml
   - zlib
   - zstd
   # Tests

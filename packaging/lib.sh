@@ -17,7 +17,7 @@ export CCACHE_DEPEND=1
 cli_build_packages=(
     g++ cmake ninja-build ccache pkgconf
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
-    libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev
+    libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev libyaml-dev
     nlohmann-json3-dev libpcap-dev
 )
 build_packages=(

@@ -46,7 +46,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: >-
           brew install asio boost c-ares cli11 googletest ninja nlohmann-json openssl pkgconf protobuf qt
-          snappy spdlog sqlite tomlplusplus zstd
+          libyaml snappy spdlog sqlite tomlplusplus zstd
       - run: cmake --preset dev -DSWIMSCOPE_TESTS=ON
       - run: cmake --build --preset dev --target unit_tests
       - run: ctest --preset dev -L unit -E '^library[.]' -j 4

@@ -92,7 +92,7 @@ constexpr auto kEntryPoints = std::to_array<EntryPoint>({
     {cli::kSimulate, runSimulateSubcommand},
     {cli::kStream, runStreamSubcommand},
 });
-static_assert(kEntryPoints.size() == cli::kSubcommands.size());
+static_assert(kEntryPoints.size() == cli::kSubcommands.size() + 1, "Only stream is not listed");
 
 bool isVerbosityOption(const std::string& argument) {
     return argument == "-v" || argument == "-vv" || argument == "--verbose";

@@ -4,6 +4,8 @@ namespace swimscope::diagnosis {
 
 const char* checkName(const Check& check) {
     switch (check.kind) {
+        case Check::Kind::Agent:
+            return "agent";
         case Check::Kind::MemberViews:
             return "member-views";
         case Check::Kind::SkippedNodes:

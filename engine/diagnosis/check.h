@@ -11,6 +11,7 @@ namespace swimscope::diagnosis {
 /// examination revealed are findings.
 struct Check {
     enum class Kind : std::uint8_t {
+        Agent,
         MemberViews,
         SkippedNodes,
         Pods,

@@ -40,6 +40,9 @@ public:
 
     std::vector<Check> list(const LinkCoverage& links, const std::vector<Check>& productChecks) {
         m_checks = productChecks;
+        if (std::optional<Check> agent = m_store.agent.check(m_status.matrix)) {
+            m_checks.push_back(*std::move(agent));
+        }
         addMemberViews();
         if (m_status.isForwarded) {
             add(Kind::SkippedNodes, State::NotChecked,

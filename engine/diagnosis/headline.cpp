@@ -145,6 +145,8 @@ std::optional<Headline> describeConvergence(const ClusterStatus& status,
 
 Phrase formatCheckLabel(const Check& check) {
     switch (check.kind) {
+        case Check::Kind::Agent:
+            return phrase("the agent");
         case Check::Kind::MemberViews:
             return phrase("member views");
         case Check::Kind::Udp:
@@ -165,7 +167,12 @@ Phrase describeRequiredChecks(const ClusterStatus& status, const ProductTraits& 
                               const Phrase& nodes) {
     std::vector<Phrase> pending;
     for (const Check& check : status.checks) {
-        if (std::ranges::count(traits.requiredChecks, std::string_view(checkName(check))) == 0) {
+        const bool isAgent = check.kind == Check::Kind::Agent;
+        if (isAgent && check.state == Check::State::NotChecked) {
+            return phrase("{0} alive, but the configured agent was not checked", nodes);
+        }
+        if (!isAgent &&
+            std::ranges::count(traits.requiredChecks, std::string_view(checkName(check))) == 0) {
             continue;
         }
         if (check.state == Check::State::Failed) {

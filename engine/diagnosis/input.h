@@ -10,6 +10,7 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/time.h"
+#include "engine/diagnosis/configured_agent.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/diagnosis/state/verdict.h"
 #include "engine/poller/event.h"
@@ -170,7 +171,7 @@ using Input = std::variant<
     app_protocols::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused,
     LocalAddressesFound, HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked,
     UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected, PodsListed,
-    RaftQueryingChanged, RaftQueried>;
+    RaftQueryingChanged, RaftQueried, ConfiguredAgent>;
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

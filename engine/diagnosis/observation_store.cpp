@@ -39,6 +39,7 @@ struct InputVisitor {
             store.reachability.handleView(view);
             store.protocolChecks.handleView(view);
             store.names.handleView(view);
+            store.agent.handleView(view);
         }
         const std::uint64_t revision = store.matrix.revision();
         if (store.matrix.updateView(event.view)) {
@@ -64,6 +65,7 @@ struct InputVisitor {
         }
         store.reachability.handleFetchFailure(now, event);
         store.protocolChecks.handleFetchFailure(event);
+        store.agent.handleFetchFailure(event);
         return true;
     }
     bool operator()(const poller::EndpointChecked& event) {
@@ -190,6 +192,9 @@ struct InputVisitor {
     }
     bool operator()(const NodeCountExpected& input) {
         return std::exchange(store.expectedNodeCount, input.count) != input.count;
+    }
+    bool operator()(const ConfiguredAgent& input) {
+        return std::exchange(store.agent.config, input) != input;
     }
     bool operator()(const PodsListed& input) {
         return std::exchange(store.pods.list, input) != input;

@@ -11,6 +11,7 @@
 #include "engine/diagnosis/conclusions.h"
 #include "engine/diagnosis/input.h"
 #include "engine/diagnosis/state/address_history.h"
+#include "engine/diagnosis/state/agent_tracker.h"
 #include "engine/diagnosis/state/gossip_lag_tracker.h"
 #include "engine/diagnosis/state/link_tracker.h"
 #include "engine/diagnosis/state/local_port_tracker.h"
@@ -111,6 +112,7 @@ struct ObservationStore {
     std::uint32_t expectedNodeCount = 0;
     /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
     std::set<base::Endpoint> formerAddresses;
+    AgentTracker agent;
     PodTracker pods;
     RaftAnswers raft;
 };

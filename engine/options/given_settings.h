@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "engine/base/agent_config.h"
 #include "engine/options/parsed.h"
+#include "engine/session/agent/agent_description.h"
 #include "engine/session/setting_table.h"
 
 namespace swimscope::options {
@@ -16,11 +16,11 @@ struct GivenSettings {
     /// Name of the option that has supplied the seeds.
     std::string seedOption{};
     /// What addAgentConfig() has taken.
-    base::AgentConfig agent{};
+    std::optional<session::AgentDescription> agent{};
 
-    /// Fills the seeds and the key from an agent's configuration, unless other options have set
-    /// them, and adds its gossip port to the given seeds. Fails if the agent has a key that is
-    /// neither readable nor given, so that no plaintext is sent by accident.
+    /// Fills the settings that no other option has set from an agent's configuration, and adds its
+    /// gossip port to the given seeds. Fails if the agent has a key or a label that is neither
+    /// readable nor given, so that neither is guessed and no plaintext is sent by accident.
     base::Status addAgentConfig(const std::string& path);
     /// Returns the name of the option that sets `setting`.
     std::string nameOption(const session::Setting& setting) const;

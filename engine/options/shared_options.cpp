@@ -57,8 +57,8 @@ CLI::Option* addSettingOption(CLI::App& app, const session::Setting& setting,
 void addAgentConfigOption(CLI::App& app, GivenSettings& given) {
     const CLI::Option* option = app.add_option("--agent-config")
                                     ->description(
-                                        "Read the gossip key, port and join addresses from a "
-                                        "configuration of Consul, Nomad or Serf")
+                                        "Use the addresses, keys and label of this agent of "
+                                        "Consul, Nomad, Serf, Loki, Mimir or Tempo")
                                     ->type_name("FILE|DIRECTORY");
     // This callback runs after those of the options, which take precedence.
     app.callback([option, &given] {
@@ -66,8 +66,10 @@ void addAgentConfigOption(CLI::App& app, GivenSettings& given) {
             return;
         }
         const base::Status status = given.addAgentConfig(option->as<std::string>());
-        for (const base::Phrase& line : given.agent.describe()) {
-            std::fprintf(stderr, "%s\n", line.english().c_str());
+        if (given.agent) {
+            for (const base::Phrase& line : given.agent->describe()) {
+                std::fprintf(stderr, "%s\n", line.english().c_str());
+            }
         }
         rejectIfFailed(status);
     });

@@ -9,6 +9,9 @@
 #include <set>
 #include <sstream>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+
 #include "engine/platform/network.h"
 
 namespace swimscope::platform {
@@ -31,6 +34,7 @@ struct SocketRow {
     std::uint16_t port = 0;
     /// Target of the link in /proc/PID/fd.
     std::string link;
+    bool isV6 = false;
 };
 
 bool isOtherService(std::uint16_t port) {
@@ -103,7 +107,7 @@ std::vector<SocketRow> readSocketTables(const fs::path& procfs, const std::strin
             if (state == wantedState && (colon == 8 || colon == 32)) {
                 rows.push_back({parseSocketHost(local.substr(0, colon), interfaces),
                                 static_cast<std::uint16_t>(parseHexWord(local.substr(colon + 1))),
-                                "socket:[" + inode + "]"});
+                                "socket:[" + inode + "]", colon == 32});
             }
         }
     }
@@ -150,7 +154,46 @@ std::map<std::string, std::string> findPrograms(const fs::path& procfs,
     return programs;
 }
 
+/// Returns true if the IPv6 wildcard listener on `port` also has the port in IPv4. The socket
+/// tables do not show IPV6_V6ONLY, but a bind to the port then fails.
+bool isDualStack(std::uint16_t port) {
+    const Descriptor probe = createSocket(AF_INET, SOCK_STREAM);
+    // With this option, the probe cannot keep another program from binding the port.
+    const int isEnabled = 1;
+    ::setsockopt(probe.get(), SOL_SOCKET, SO_REUSEADDR, &isEnabled, sizeof isEnabled);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_port = htons(port);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    return ::bind(probe.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0;
+}
+
+std::string findConnectableHost(const SocketRow& row) {
+    if (!row.host.empty()) {
+        return row.host;
+    }
+    return row.isV6 && !isDualStack(row.port) ? "[::1]" : "127.0.0.1";
+}
+
+/// Returns true for the socket with which an observing Swimscope process receives acks and pings.
+bool isAuxiliarySocket(const fs::path& procfs, const std::string& program, std::uint16_t port) {
+    unsigned first = 0;
+    unsigned last = 0;
+    std::ifstream(procfs / "sys/net/ipv4/ip_local_port_range") >> first >> last;
+    return program.starts_with("swimscope") && port >= first && port <= last;
+}
+
 }  // namespace
+
+std::optional<std::string> findTcpListener(std::uint16_t port, const fs::path& procfs) {
+    const auto ownLinks = readDescriptorLinks(procfs / "self", kMaxProcfsEntries);
+    for (const SocketRow& row : readSocketTables(procfs, "tcp")) {
+        if (row.port == port && !ownLinks.contains(row.link)) {
+            return findConnectableHost(row) + ":" + std::to_string(port);
+        }
+    }
+    return std::nullopt;
+}
 
 std::vector<LocalListener> findLocalListeners(const fs::path& procfs) {
     using PortAndHost = std::pair<std::uint16_t, std::string>;
@@ -164,15 +207,17 @@ std::vector<LocalListener> findLocalListeners(const fs::path& procfs) {
     for (const SocketRow& row : readSocketTables(procfs, "tcp")) {
         const bool isOmitted = isOtherService(row.port) || ownLinks.contains(row.link);
         if (!isOmitted && udp.contains({row.port, row.host}) && found.size() < kMaxListeners) {
-            found[{row.port, row.host.empty() ? "127.0.0.1" : row.host}] = row.link;
+            found[{row.port, findConnectableHost(row)}] = row.link;
             links.insert(row.link);
         }
     }
     std::map<std::string, std::string> programs = findPrograms(procfs, links);
     std::vector<LocalListener> listeners;
     for (const auto& [endpoint, link] : found) {
-        listeners.push_back(
-            {endpoint.second + ":" + std::to_string(endpoint.first), programs[link]});
+        if (!isAuxiliarySocket(procfs, programs[link], endpoint.first)) {
+            listeners.push_back(
+                {endpoint.second + ":" + std::to_string(endpoint.first), programs[link]});
+        }
     }
     return listeners;
 }

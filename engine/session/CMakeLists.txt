@@ -11,6 +11,9 @@ swimscope_add_layer(session LINKS swimscope_net swimscope_events swimscope_app_p
 target_link_libraries(swimscope_session PRIVATE swimscope_session_protobuf)
 target_compile_definitions(swimscope_session PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 
+pkg_check_modules(SWIMSCOPE_YAML REQUIRED IMPORTED_TARGET yaml-0.1>=0.2)
+target_link_libraries(swimscope_session PRIVATE PkgConfig::SWIMSCOPE_YAML)
+
 # Boost.Beast is used header-only. It includes Boost's copy of Asio, so it needs a unit of its own.
 find_path(SWIMSCOPE_BEAST_INCLUDE_DIR boost/beast/http/parser.hpp)
 if(NOT SWIMSCOPE_BEAST_INCLUDE_DIR)

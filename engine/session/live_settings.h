@@ -7,6 +7,7 @@
 
 #include "engine/app_protocols/event.h"
 #include "engine/base/result.h"
+#include "engine/diagnosis/configured_agent.h"
 #include "engine/events/capabilities.h"
 #include "engine/events/connection_state.h"
 #include "engine/recording/recording_settings.h"
@@ -78,6 +79,8 @@ struct LiveSettings {
     std::string dnsConfig;
     /// A finding is raised if fewer nodes are alive. Zero turns the check off.
     std::uint32_t expectedNodes = 0;
+    /// The agent whose configuration has supplied these settings; see AgentDescription.
+    diagnosis::ConfiguredAgent agent;
     /// The HTTP API from which the leader of Consul or Nomad is read; see RaftMonitor.
     std::string raftApi = kRaftApiAuto;
     /// A FIFO, or "-" for standard input, with a pcap stream of the packets between other nodes.

@@ -7,6 +7,7 @@
 
 #include "engine/base/duration_parser.h"
 #include "engine/base/redactor.h"
+#include "engine/base/seed.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/products/products.h"
@@ -33,6 +34,7 @@ constexpr unsigned toBit(SettingRoute route) {
 
 constexpr unsigned kNode = toBit(SettingRoute::Node);
 constexpr unsigned kPoll = toBit(SettingRoute::Poll);
+constexpr unsigned kConnectivity = toBit(SettingRoute::Connectivity);
 constexpr unsigned kStatus = toBit(SettingRoute::Status);
 constexpr unsigned kSend = toBit(SettingRoute::Send);
 constexpr unsigned kReplay = toBit(SettingRoute::Replay);
@@ -40,7 +42,7 @@ constexpr unsigned kGui = toBit(SettingRoute::Gui);
 constexpr unsigned kService = toBit(SettingRoute::Service);
 constexpr unsigned kProfile = toBit(SettingRoute::Profile);
 constexpr unsigned kRemote = toBit(SettingRoute::Remote);
-constexpr unsigned kCli = kNode | kPoll | kStatus | kSend;
+constexpr unsigned kCli = kNode | kPoll | kConnectivity | kStatus | kSend;
 /// `send` joins for a broadcast or a user event.
 constexpr unsigned kJoiningCli = kNode | kSend;
 constexpr unsigned kEveryRoute = kCli | kGui | kService | kProfile | kRemote;
@@ -110,6 +112,24 @@ struct RaftApiFormat : TextFormat {
         return base::phrase(
             "Invalid {0}: expected auto, off or http://HOST:PORT. For HTTPS, use a local proxy.",
             name);
+    }
+};
+
+struct EndpointFormat {
+    Type type = Type::Text;
+
+    bool parse(const std::string& text, base::Endpoint& value) const {
+        const auto endpoint = base::parseIpPort(text, {});
+        if (endpoint) {
+            value = *endpoint;
+        }
+        return endpoint && !value.ip.empty();
+    }
+    std::string format(const base::Endpoint& value) const {
+        return value.ip.empty() ? std::string() : value.toString();
+    }
+    base::Phrase describeError(Name name) const {
+        return base::phrase("Invalid {0}: expected IP:PORT", name);
     }
 };
 
@@ -271,6 +291,15 @@ Codec bindField(Value LiveSettings::* member, Format format) {
     return bindAccessors(
         format, [member](const LiveSettings& settings) { return settings.*member; },
         [member](LiveSettings& settings, Value value) { settings.*member = std::move(value); });
+}
+
+template <typename Value, typename Format>
+Codec bindAgentField(Value diagnosis::ConfiguredAgent::* member, Format format) {
+    return bindAccessors(
+        format, [member](const LiveSettings& settings) { return settings.agent.*member; },
+        [member](LiveSettings& settings, Value value) {
+            settings.agent.*member = std::move(value);
+        });
 }
 
 /// The row must apply only to the source `Owner`.
@@ -454,6 +483,7 @@ Codec bindKeyFile() {
 
 std::vector<Setting> makeRows() {
     using S = LiveSettings;
+    using Agent = diagnosis::ConfiguredAgent;
     const ChoiceFormat<AccessMode> modes{{{"observe", AccessMode::Observe},
                                           {"observe-tcp", AccessMode::ObserveTcp},
                                           {"join", AccessMode::Join}}};
@@ -485,11 +515,17 @@ std::vector<Setting> makeRows() {
     const ChoiceFormat<JoinConfirmation> confirmations{{{"risks", JoinConfirmation::Risks},
                                                         {"products", JoinConfirmation::Products},
                                                         {"always", JoinConfirmation::Always}}};
+    const ChoiceFormat<Agent::Location> locations{
+        {{"none", Agent::Location::None},
+         {"known", Agent::Location::Known},
+         {"unknown", Agent::Location::Unknown},
+         {"not-gossiping", Agent::Location::NotGossiping}}};
+    const IntegerFormat shortInteger{0, 65535};
     const FlagFormat flag;
     const FlagFormat negatedFlag{.isInverted = true};
     const TextFormat text;
     const TextFormat requiredText{.isRequired = true};
-    return {
+    std::vector<Setting> rows{
         // The source. These rows come first, because the others apply only to some sources.
         {"attach", bindAttach(), kStatus | kGui | kProfile, kDirect | kAttached, "CLUSTER",
          "Show this cluster of a running 'swimscope-node serve' instead of polling it"},
@@ -561,21 +597,33 @@ std::vector<Setting> makeRows() {
         {"capture", bindField(&S::capture, requiredText), kNode | kStatus | kGui, kDirect, "FIFO|-",
          "Show the path of each message, from this output of 'tcpdump -U -w -' (default: only "
          "Swimscope's own packets)"},
-
-        // Polling
-        {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote, kEngines},
         {"rate_limit", bindField(&S::rateLimit, ByteRateFormat{}), kEveryRoute, kEngines, "RATE",
          "Limit polls and probes to this many bytes per second (default: 256k)"},
+
+        // The agent of --agent-config
+        {"agent_location", bindAgentField(&Agent::location, locations), kRemote, kEngines},
+        {"agent_address", bindAgentField(&Agent::address, EndpointFormat{}), kRemote, kEngines},
+        {"agent_name", bindAgentField(&Agent::name, text), kRemote, kEngines},
+        {"agent_supplies_keys", bindAgentField(&Agent::suppliesKeys, flag), kRemote, kEngines},
+        {"agent_supplies_label", bindAgentField(&Agent::suppliesLabel, flag), kRemote, kEngines},
+        {"agent_http_port", bindAgentField(&Agent::httpPort, shortInteger), kRemote, kEngines},
+        {"replication_factor", bindAgentField(&Agent::replicationFactor, shortInteger), kRemote,
+         kEngines},
+        {"replication_setting", bindAgentField(&Agent::replicationSetting, text), kRemote,
+         kEngines},
+    };
+    const std::vector<Setting> monitoring{
+        {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote, kEngines},
         {"expect", bindField(&S::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
-         kEveryRoute & ~kSend, kEngines, "N",
+         kEveryRoute & ~(kPoll | kSend), kEngines, "N",
          "Report a finding if fewer nodes are alive (default: 2 for a single status run, otherwise "
          "0)"},
-        {"raft_api", bindField(&S::raftApi, RaftApiFormat{}), kEveryRoute & ~(kPoll | kSend),
-         kEngines, "URL",
+        {"raft_api", bindField(&S::raftApi, RaftApiFormat{}),
+         kEveryRoute & ~(kPoll | kConnectivity | kSend), kEngines, "URL",
          "Read the leader of Consul or Nomad from this HTTP API, or 'off' (default: auto, the "
          "servers and an agent on this host)"},
-        {"any_subnet", bindField(&S::allowAnySubnet, flag), kPoll | kStatus | kService | kRemote,
-         kEngines, "",
+        {"any_subnet", bindField(&S::allowAnySubnet, flag),
+         kConnectivity | kStatus | kService | kRemote, kEngines, "",
          "Poll hosts outside the subnets of the given addresses, even if there are more than 256"},
         {"always_ping", bindField(&S::alwaysPing, flag),
          kNode | kStatus | kGui | kProfile | kRemote, kEngines, "",
@@ -585,8 +633,8 @@ std::vector<Setting> makeRows() {
         {"reverse_probes", bindField(&S::allowReverseProbes, flag), kRemote, kEngines},
         {"emit_metrics", bindField(&S::emitMetrics, flag), kRemote, kEngines},
         {"auto_start", bindField(&S::autoStart, flag), kRemote, kEngines},
-
-        // The local node
+    };
+    const std::vector<Setting> localNode{
         {"name", bindField(&S::name, text), kJoiningCli | kGui | kProfile | kRemote, kEngines,
          "NODE", "Set the local node's name (default: swimscope-HOST)"},
         {"timing", bindField(&S::timing, timings), kNode | kGui | kProfile | kRemote, kEngines,
@@ -620,6 +668,13 @@ std::vector<Setting> makeRows() {
         {"no_verify_outgoing", bindField(&S::verifyOutgoing, negatedFlag), kNode | kRemote,
          kEngines, "", "Send unencrypted traffic, for enabling encryption on a running cluster"},
     };
+    for (const Setting& row : monitoring) {
+        rows.emplace_back(row).use = Setting::Use::Monitoring;
+    }
+    for (const Setting& row : localNode) {
+        rows.emplace_back(row).use = Setting::Use::LocalNode;
+    }
+    return rows;
 }
 
 using NameOf = std::function<std::string(const Setting&)>;

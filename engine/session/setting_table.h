@@ -17,15 +17,16 @@ namespace swimscope::session {
 
 /// A way in which settings reach a session.
 enum class SettingRoute : std::uint8_t {
-    Node,     ///< Options of the CLI's local node.
-    Poll,     ///< Options of `members`, `connectivity` and `doctor`.
-    Status,   ///< Options of `status`.
-    Send,     ///< Options of `send`.
-    Replay,   ///< Options of `replay`.
-    Gui,      ///< Options of the GUI.
-    Service,  ///< A [[cluster]] table of the service's file.
-    Profile,  ///< A profile or a recent connection of the GUI.
-    Remote,   ///< The request that starts a remote engine.
+    Node,          ///< Options of the CLI's local node.
+    Poll,          ///< Options of `members` and `doctor`.
+    Connectivity,  ///< Options of `connectivity`.
+    Status,        ///< Options of `status`.
+    Send,          ///< Options of `send`.
+    Replay,        ///< Options of `replay`.
+    Gui,           ///< Options of the GUI.
+    Service,       ///< A [[cluster]] table of the service's file.
+    Profile,       ///< A profile or a recent connection of the GUI.
+    Remote,        ///< The request that starts a remote engine.
 };
 
 /// A value as text. It has one element, unless the setting is a list. A flag is "true" or "false".
@@ -45,6 +46,12 @@ struct Setting {
         /// Text that names a file. A relative path in a file starts at the folder of that file.
         Path,
         List,
+    };
+    /// The part of a session that reads the setting.
+    enum class Use : std::uint8_t {
+        Connection,  ///< Every session.
+        Monitoring,  ///< The polls and the diagnosis, which need LiveSettings::autoStart.
+        LocalNode,   ///< Join mode.
     };
     struct Codec {
         Type type = Type::Text;
@@ -67,6 +74,7 @@ struct Setting {
     std::string help{};
     /// Name of the option, if it differs from the key. A name without dashes is positional.
     std::string option{};
+    Use use = Use::Connection;
 
     bool isAcceptedBy(SettingRoute route) const {
         return (routes >> static_cast<unsigned>(route) & 1) != 0;

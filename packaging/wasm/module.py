@@ -12,7 +12,7 @@ WORK = ROOT / "build/wasm"
 ZIG_PREFIX = ROOT / "build/zig"
 
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
-NATIVE_SOURCES = ("base/agent_config.cpp", "base/base64_groups.cpp", "base/key_fingerprint.cpp",
+NATIVE_SOURCES = ("base/base64_groups.cpp", "base/key_fingerprint.cpp",
                   "base/redactor.cpp", "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp",
                   "wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.

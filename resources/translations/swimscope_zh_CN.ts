@@ -6050,10 +6050,6 @@
             <translation>实例卡在 {0} 状态：{1}（{2}）</translation>
         </message>
         <message>
-            <source>With a replication factor of 3, writes survive one unhealthy ingester or zone. Gossip does not show the factor.</source>
-            <translation>副本因子为 3 时，写入可容忍一个不健康的 ingester 或可用区。gossip 不包含副本因子。</translation>
-        </message>
-        <message>
             <source>{0} in {1}: {2}</source>
             <translation>在 {1} 中为 {0}：{2}</translation>
         </message>
@@ -7751,17 +7747,15 @@
             <source>Set memberlist.advertise_addr of {0} to an address that its peers can reach.</source>
             <translation>请将 {0} 的 memberlist.advertise_addr 设为其他节点可访问的地址。</translation>
         </message>
-        <message>
+        <message numerus="yes">
             <source>Writes fail: {0} of {1} ingesters are unavailable</source>
-            <translation>写入失败：{1} 个 ingester 中有 {0} 个不可用</translation>
+            <translation>
+            <numerusform>写入失败：{1} 个 ingester 中有 {0} 个不可用</numerusform>
+        </translation>
         </message>
         <message>
             <source>Unavailable</source>
             <translation>不可用</translation>
-        </message>
-        <message>
-            <source>With the default replication factor of 3, some or all writes fail. Gossip does not show the factor.</source>
-            <translation>使用默认的副本因子 3 时，部分或全部写入会失败。Gossip 不显示副本因子。</translation>
         </message>
         <message>
             <source>The copy of the largest group was used: {0}</source>
@@ -9008,10 +9002,6 @@
             <translation>尚无结果。请观察集群。有些练习需要第二个操作。</translation>
         </message>
         <message>
-            <source>Invalid agent configuration: expected the settings of one Consul, Nomad or Serf agent</source>
-            <translation>agent 配置无效：应为一个 Consul、Nomad 或 Serf agent 的设置</translation>
-        </message>
-        <message>
             <source>The gossip port is unknown, because the settings match several products.</source>
             <translation>这些设置符合多个产品，因此无法确定 gossip 端口。</translation>
         </message>
@@ -9028,20 +9018,8 @@
             <translation>已跳过 {0}，该设置有多个值。</translation>
         </message>
         <message>
-            <source>Skipped a templated or invalid value of {0}.</source>
-            <translation>已跳过 {0} 中的模板值或无效值。</translation>
-        </message>
-        <message>
-            <source>The keys are in the file that keyring_file names.</source>
-            <translation>密钥位于 keyring_file 指定的文件中。</translation>
-        </message>
-        <message>
             <source>Skipped a cloud auto-join entry of {0}.</source>
             <translation>已跳过 {0} 中的云自动加入条目。</translation>
-        </message>
-        <message>
-            <source>{0} contains no .hcl or .json file</source>
-            <translation>{0} 中没有 .hcl 或 .json 文件</translation>
         </message>
         <message>
             <source>the gossip key</source>
@@ -9054,16 +9032,6 @@
         <message>
             <source>From the agent configuration: {0}.</source>
             <translation>已从 agent 配置读取：{0}。</translation>
-        </message>
-        <message>
-            <source>Cannot read {0}: a bracket or a quote is missing</source>
-            <translation>无法读取 {0}：缺少括号或引号</translation>
-        </message>
-        <message numerus="yes">
-            <source>the addresses {0}</source>
-            <translation>
-                <numerusform>地址 {0}</numerusform>
-            </translation>
         </message>
         <message>
             <source>Cannot change the metadata without confirmation (CLI: --yes). {0}</source>
@@ -9380,10 +9348,6 @@
             <translation>此次编辑会将 updatedAt 设为 {0}，将 expiresAt 设为 {1}。</translation>
         </message>
         <message>
-            <source>{0} Changed matchers create the new silence {1}. The original stays in effect.</source>
-            <translation>{0}修改匹配器会创建新的静默 {1}，原静默仍然有效。</translation>
-        </message>
-        <message>
             <source>Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT</source>
             <translation>用法：send [--udp] [--envelope] [ENCODING] NODE TEXT</translation>
         </message>
@@ -9428,12 +9392,224 @@
             <translation>抓包中没有其他节点之间的数据包</translation>
         </message>
         <message>
-            <source>Invalid --capture: expected - or a FIFO. Open a saved capture without a connection.</source>
-            <translation>--capture 无效：应为 - 或 FIFO。已保存的抓包文件请直接打开，不要同时建立连接。</translation>
-        </message>
-        <message>
             <source>Invalid format: expected text, hex, json, msgpack, protobuf, gob or product</source>
             <translation>格式无效：应为 text、hex、json、msgpack、protobuf、gob 或 product</translation>
+        </message>
+        <message>
+            <source>No node has responded.</source>
+            <translation>没有节点响应。</translation>
+        </message>
+        <message>
+            <source>Check the keyring file and the command line of the agent, which runs with other keys than its configuration has. Restart the agent if its configuration has changed.</source>
+            <translation>请检查该 agent 的密钥环文件和命令行，它运行时使用的密钥与配置不同。如果配置已更改，请重启该 agent。</translation>
+        </message>
+        <message>
+            <source>Set the same gossip key on the configured agent and on the node at {0}. Also replace a keyring file (Consul: serf/local.keyring), which overrides the configured key.</source>
+            <translation>请为所配置的 agent 和 {0} 上的节点设置相同的 gossip 密钥。密钥环文件（Consul：serf/local.keyring）优先于配置中的密钥，也需要替换。</translation>
+        </message>
+        <message>
+            <source>Check the command line of the agent, which runs with another label than its configuration has. Restart the agent if its configuration has changed.</source>
+            <translation>请检查该 agent 的命令行，它运行时使用的集群标签与配置不同。如果配置已更改，请重启该 agent。</translation>
+        </message>
+        <message>
+            <source>Set the same memberlist.cluster_label on the configured agent and on the node at {0}, unless that node belongs to another cluster.</source>
+            <translation>请为所配置的 agent 和 {0} 上的节点设置相同的 memberlist.cluster_label，除非该节点属于另一个集群。</translation>
+        </message>
+        <message>
+            <source>the agent</source>
+            <translation>agent</translation>
+        </message>
+        <message>
+            <source>{0} alive, but the configured agent was not checked</source>
+            <translation>{0}存活，但未检查所配置的 agent</translation>
+        </message>
+        <message>
+            <source>Check that this is the intended cluster. Enable encryption on its nodes, or remove the key from the agent&apos;s configuration.</source>
+            <translation>请确认这是目标集群。请在其节点上启用加密，或从 agent 的配置中删除密钥。</translation>
+        </message>
+        <message>
+            <source>Agent not listening: connection refused at {0}</source>
+            <translation>Agent 未监听：{0} 拒绝连接</translation>
+        </message>
+        <message>
+            <source>Check that the agent is running with this configuration. If it has exited, its log has the reason.</source>
+            <translation>请检查 agent 是否正在使用此配置运行。如果它已退出，原因见其日志。</translation>
+        </message>
+        <message>
+            <source>No member list has a node at {0}</source>
+            <translation>所有成员表中都没有位于 {0} 的节点</translation>
+        </message>
+        <message>
+            <source>{0} has left the cluster</source>
+            <translation>{0} 已离开集群</translation>
+        </message>
+        <message>
+            <source>The peers list {0} at another address: {1}</source>
+            <translation>其他节点记录的 {0} 位于另一个地址：{1}</translation>
+        </message>
+        <message>
+            <source>Agent not in its peers&apos; cluster: {0}</source>
+            <translation>Agent 未加入目标集群：{0}</translation>
+        </message>
+        <message>
+            <source>Check the log of {0} for the reason why its join fails. Its join addresses respond to Swimscope.</source>
+            <translation>请在 {0} 的日志中查找加入失败的原因。它的加入地址能够响应 Swimscope。</translation>
+        </message>
+        <message>
+            <source>Agent: {0} advertises {1}, but its peers list it at {2}</source>
+            <translation>Agent：{0} 通告的地址是 {1}，但其他节点记录的是 {2}</translation>
+        </message>
+        <message>
+            <source>Agent: {0} at {1} is the only node that responds</source>
+            <translation>Agent：只有 {0}（{1}）响应</translation>
+        </message>
+        <message>
+            <source>Agent: {0} at {1} is alive in {2} of {3} other member lists</source>
+            <translation>Agent：其他 {3} 份成员表中有 {2} 份显示 {0}（{1}）存活</translation>
+        </message>
+        <message>
+            <source>Agent not checked: its gossip address is unknown</source>
+            <translation>未检查 agent：其 gossip 地址未知</translation>
+        </message>
+        <message>
+            <source>Agent not checked: it does not gossip</source>
+            <translation>未检查 agent：它不参与 gossip</translation>
+        </message>
+        <message>
+            <source>Agent: nothing listens at {0}</source>
+            <translation>Agent：{0} 上没有进程监听</translation>
+        </message>
+        <message>
+            <source>Agent not checked: no member list from {0}</source>
+            <translation>未检查 agent：未从 {0} 获得成员表</translation>
+        </message>
+        <message>
+            <source>Agent: waiting for {0}</source>
+            <translation>Agent：正在等待 {0}</translation>
+        </message>
+        <message>
+            <source>Agent not checked: the node at {0} is not in its own member list</source>
+            <translation>未检查 agent：{0} 上的节点不在它自己的成员表中</translation>
+        </message>
+        <message>
+            <source>Agent not checked: {0} responds at {1} instead of {2}</source>
+            <translation>未检查 agent：在 {1} 响应的是 {0}，而不是 {2}</translation>
+        </message>
+        <message>
+            <source>Writes not tested: gossip does not show the heartbeat timeout or the state of the gRPC ports</source>
+            <translation>未测试写入：gossip 不显示心跳超时和 gRPC 端口的状态</translation>
+        </message>
+        <message>
+            <source>Writes fail: the ring has {0} of the {1} required ingesters</source>
+            <translation>写入失败：需要 {1} 个 ingester，环中只有 {0} 个</translation>
+        </message>
+        <message>
+            <source>Check that the other ingesters are running and have joined, or lower {0}.</source>
+            <translation>请检查其他 ingester 是否正在运行并已加入，或调低 {0}。</translation>
+        </message>
+        <message>
+            <source>Some or all writes lack a quorum</source>
+            <translation>部分或全部写入达不到法定数量</translation>
+        </message>
+        <message>
+            <source>A replication factor of 3 is assumed, because gossip does not show it</source>
+            <translation>gossip 不显示副本因子，因此假定为 3</translation>
+        </message>
+        <message>
+            <source>The replication factor is {0}, according to {1} in the agent configuration</source>
+            <translation>根据 agent 配置中的 {1}，副本因子为 {0}</translation>
+        </message>
+        <message>
+            <source>Writes do not survive an unhealthy ingester</source>
+            <translation>写入无法容忍任何不健康的 ingester</translation>
+        </message>
+        <message numerus="yes">
+            <source>Writes survive {0} unhealthy ingesters or zones</source>
+            <translation>
+            <numerusform>写入可以容忍 {0} 个不健康的 ingester 或可用区</numerusform>
+        </translation>
+        </message>
+        <message>
+            <source>Invalid agent configuration: expected the settings of one Consul, Nomad, Serf, Loki, Mimir or Tempo agent</source>
+            <translation>Agent 配置无效：应为一个 Consul、Nomad、Serf、Loki、Mimir 或 Tempo agent 的设置</translation>
+        </message>
+        <message>
+            <source>Skipped a value of {0} that has a template or an unexpanded variable.</source>
+            <translation>已跳过 {0} 中含有模板或未展开变量的值。</translation>
+        </message>
+        <message>
+            <source>Skipped an invalid value of {0}.</source>
+            <translation>已跳过 {0} 中的无效值。</translation>
+        </message>
+        <message>
+            <source>Cannot read the agent&apos;s keyring file (see {0}), which takes precedence over {1}.</source>
+            <translation>无法读取 agent 的密钥环文件（见 {0}），该文件优先于 {1}。</translation>
+        </message>
+        <message>
+            <source>The ingester ring does not use gossip, because {0} is not memberlist.</source>
+            <translation>{0} 不是 memberlist，因此 ingester 环不使用 gossip。</translation>
+        </message>
+        <message>
+            <source>Found no listener on port {0} of this host.</source>
+            <translation>未在本机端口 {0} 上发现监听进程。</translation>
+        </message>
+        <message>
+            <source>This host does not have the agent&apos;s address {0}.</source>
+            <translation>本机没有 agent 的地址 {0}。</translation>
+        </message>
+        <message>
+            <source>{0} contains no .hcl or .json file. For Loki, Mimir or Tempo, give the YAML file.</source>
+            <translation>{0} 中没有 .hcl 或 .json 文件。对于 Loki、Mimir 或 Tempo，请指定 YAML 文件。</translation>
+        </message>
+        <message>
+            <source>the agent at {0}</source>
+            <translation>位于 {0} 的 agent</translation>
+        </message>
+        <message>
+            <source>the keys in the keyring file</source>
+            <translation>密钥环文件中的密钥</translation>
+        </message>
+        <message>
+            <source>the label</source>
+            <translation>集群标签</translation>
+        </message>
+        <message>
+            <source>replication factor {0}</source>
+            <translation>副本因子 {0}</translation>
+        </message>
+        <message numerus="yes">
+            <source>the join addresses {0}</source>
+            <translation>
+            <numerusform>加入地址 {0}</numerusform>
+        </translation>
+        </message>
+        <message>
+            <source>invalid YAML in line {0}: {1}</source>
+            <translation>第 {0} 行的 YAML 无效：{1}</translation>
+        </message>
+        <message>
+            <source>too many or too deeply nested values</source>
+            <translation>值过多或嵌套过深</translation>
+        </message>
+        <message>
+            <source>unknown alias</source>
+            <translation>未知的别名</translation>
+        </message>
+        <message>
+            <source>a bracket or a quote is missing</source>
+            <translation>缺少括号或引号</translation>
+        </message>
+        <message>
+            <source>Invalid {0}: expected IP:PORT</source>
+            <translation>{0} 无效：应为 IP:PORT</translation>
+        </message>
+        <message>
+            <source>{0} Changed matchers create the new silence {1}, and the original stays in effect.</source>
+            <translation>{0}修改匹配器会创建新的静默 {1}，原静默仍然有效。</translation>
+        </message>
+        <message>
+            <source>Invalid live capture: expected - or a FIFO. Open a saved capture without a connection.</source>
+            <translation>实时抓包无效：应为 - 或 FIFO。已保存的抓包文件请直接打开，不要同时建立连接。</translation>
         </message>
     </context>
     <context>
@@ -12242,16 +12418,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>读取配置</translation>
         </message>
         <message>
-            <source>Read the addresses and the key from a configuration of Consul, Nomad or Serf</source>
-            <translation>从 Consul、Nomad 或 Serf 的配置中读取地址和密钥</translation>
-        </message>
-        <message>
             <source>Open file…</source>
             <translation>打开文件…</translation>
-        </message>
-        <message>
-            <source>Agent configurations (*.hcl *.json)</source>
-            <translation>agent 配置 (*.hcl *.json)</translation>
         </message>
         <message>
             <source>All files (*)</source>
@@ -12264,6 +12432,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Automatic, port 7946</source>
             <translation>自动，端口 7946</translation>
+        </message>
+        <message>
+            <source>Read the configuration of a Consul, Nomad, Serf, Loki, Mimir or Tempo agent</source>
+            <translation>读取 Consul、Nomad、Serf、Loki、Mimir 或 Tempo agent 的配置</translation>
+        </message>
+        <message>
+            <source>Agent configurations (*.hcl *.json *.yaml *.yml)</source>
+            <translation>Agent 配置 (*.hcl *.json *.yaml *.yml)</translation>
         </message>
     </context>
     <context>

@@ -1,8 +1,8 @@
-#include "engine/base/agent_config.h"
 #include "engine/base/bytes.h"
 #include "engine/base/key_parser.h"
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/run/saved_run.h"
+#include "engine/session/agent/agent_description.h"
 #include "engine/session/console.h"
 #include "tests/fuzz/fuzz_security.h"
 
@@ -25,7 +25,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::requireValueOrError(lab::readLesson(text));
     fuzz::requireValueOrError(lab::readRun(text));
     fuzz::requireValueOrError(base::parseKeys(text));
-    fuzz::requireValueOrError(base::parseAgentConfig({std::string(text)}));
+    fuzz::requireValueOrError(session::parseAgentConfig({std::string(text)}, {}));
     fuzz::requireValueOrError(session::parseConsoleLine(text.substr(0, text.find('\n'))));
     return 0;
 }

@@ -56,7 +56,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/recording/timeline/recorded_incident.h",
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/live_settings.h",
-               "engine/session/setting_table.h"}
+               "engine/session/setting_table.h", "engine/session/agent/agent_description.h"}
 STATEFUL_HEADERS = {"engine/events/feed_queue.h", "engine/diagnosis/analyzer.h",
                     "engine/diagnosis/rules/solver.h"}
 
@@ -91,6 +91,7 @@ LIBRARIES = {
     r"asio(\.hpp|/)": {"net", "session", "service", "cli"},
     r"boost/beast/": {"session", "service"},
     r"toml\+\+/": {"service"},
+    r"yaml\.h": {"session"},
     r"ares\.h": {"net"},
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},

@@ -18,7 +18,7 @@ MACOS_VERSION = "13.3"
 SYSTEM_HEADERS = [Path("/usr/include", sysconfig.get_config_var("MULTIARCH")), Path("/usr/include")]
 THIRD_PARTY_HEADERS = ("asio", "boost", "CLI", "toml++", "nlohmann", "spdlog", "fmt", "google", "histedit.h",
                        "snappy*.h", "sqlite3.h", "zstd*.h", "zlib.h", "zconf.h", "ares*.h", "openssl/*",
-                       "pcap", "gtest", "gmock")
+                       "pcap", "yaml.h", "gtest", "gmock")
 
 
 def link_third_party_headers(folder):

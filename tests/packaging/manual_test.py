@@ -35,7 +35,7 @@ class ManualTest(unittest.TestCase):
         self.assertEqual(pages, ["swimscope", "swimscope-node"] + [
             f"swimscope-node-{subcommand}"
             for subcommand in ("connectivity", "doctor", "join", "members", "replay", "report",
-                               "send", "serve", "simulate", "status", "stream")])
+                               "send", "serve", "simulate", "status")])
         for name in pages:
             result = run("man", "--warnings", "--encoding=UTF-8", "--local-file", "-Tutf8", "-Z",
                          str(self.share / f"man/man1/{name}.1"))

@@ -41,7 +41,7 @@ public:
         for (const std::string& candidate :
              std::vector<std::string>{"true", "false", "3", "20s", "20000", "wan", "serf", "join",
                                       "always", "merge", "svc/b", "off", "a=b", "10.0.0.9:7000",
-                                      "10.0.0.0/8", "c2Vjb25kZ29zc2lwLWtleQ=="}) {
+                                      "10.0.0.0/8", "known", "c2Vjb25kZ29zc2lwLWtleQ=="}) {
             const bool isPath = row.codec.type == session::Setting::Type::Path;
             const session::SettingValue value{isPath ? m_file : candidate};
             session::LiveSettings settings = makeBase(row);

@@ -88,8 +88,10 @@ private:
 }  // namespace
 
 const PollCommandDefinition kConnectivityCommand{
+    session::SettingRoute::Connectivity,
     "Discover the cluster through these nodes",
-    "Prints which nodes can reach each other, with round-trip times.\n", addConnectivityOptions,
+    "Prints which nodes can reach each other, with round-trip times.\n",
+    addConnectivityOptions,
     [](const CLI::App&, PollProgramOptions& options) {
         options.settings.raftApi = session::kRaftApiOff;
     },

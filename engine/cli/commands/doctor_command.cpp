@@ -59,6 +59,10 @@ private:
         return anyResponds ? kExitFindings : kExitUnreachable;
     }
 
+    std::string explainFailure() const override {
+        return exitCode() == kExitUnreachable ? "Cannot reach the cluster: no node responded" : "";
+    }
+
     std::size_t m_pending = 0;
     diagnosis::EndpointDiagnoses m_diagnoses;
 };
@@ -66,6 +70,7 @@ private:
 }  // namespace
 
 const PollCommandDefinition kDoctorCommand{
+    session::SettingRoute::Poll,
     "Check these addresses",
     "Prints the diagnosis, the evidence and the recommended action. Detects problems such as a\n"
     "wrong port, a missing label, keys in the wrong order, a firewall (including one on this\n"

@@ -77,6 +77,7 @@ private:
 }  // namespace
 
 const PollCommandDefinition kMembersCommand{
+    session::SettingRoute::Poll,
     "Fetch the member lists of these nodes",
     "Prints each node's member list, and compares the application state of the nodes: a\n"
     "program's own data, hash rings, silences or Lamport clocks. Works through a port forward.\n",

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/cli/commands/poll_program.h"
 #include "engine/cli/commands/script_gate.h"
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/output/feed_printer.h"
@@ -82,6 +83,10 @@ private:
         return m_loop.isInteractive() ? m_gate.mustThrottle(line) : m_gate.mustWait(line);
     }
     void resumeScript();
+    /// Sets the exit code of a script that has ended with `quit`, and prints the reason of a
+    /// failure.
+    void concludeScript();
+    void recordFailure(const std::string& reason);
     std::vector<std::string> listNodeNames() const;
     /// Stops reading a terminal while the --via command may read a password from it.
     void yieldTerminal(bool isConnecting);
@@ -108,7 +113,10 @@ private:
     std::optional<session::ConsoleLine> m_waiting;
     base::Instant m_waitDeadline{};
     bool m_hasStarted = false;
-    bool m_hasFailedCommand = false;
+    /// The reason why the first failed command failed. Empty if none has.
+    std::string m_firstFailure;
+    /// The last state of a join through seeds that has not succeeded yet.
+    std::optional<events::ConnectionState> m_joinObstacle;
     int m_exitCode = 0;
     /// True while there is a local node that has not left yet.
     bool m_mustLeave = true;
@@ -123,6 +131,9 @@ int NodeProgram::run(const session::LiveSettings& settings) {
         return 1;
     }
     m_session = *std::move(session);
+    if (!settings.seeds.empty() || settings.kube()) {
+        m_joinObstacle.emplace().text = base::phrase("No node has responded.");
+    }
     m_loop.enablePrompt([this] { return listNodeNames(); });
     yieldTerminal(settings.hasExternalEngine());
     const int error =
@@ -135,7 +146,7 @@ int NodeProgram::run(const session::LiveSettings& settings) {
 void NodeProgram::handleLine(const std::string& text) {
     auto line = session::parseConsoleLine(text);
     if (!line) {
-        m_hasFailedCommand = true;
+        recordFailure(line.error());
         m_loop.printInputError(line.error());
         return;
     }
@@ -183,8 +194,28 @@ void NodeProgram::execute(session::ConsoleLine line) {
     } else if (std::holds_alternative<session::HelpRequest>(line)) {
         m_loop.printConsoleHelp();
     } else {
-        m_exitCode = m_hasFailedCommand && !m_loop.isInteractive() ? 1 : 0;
+        if (!m_loop.isInteractive()) {
+            concludeScript();
+        }
         m_loop.interrupt();
+    }
+}
+
+void NodeProgram::concludeScript() {
+    if (m_joinObstacle) {
+        printError(m_stdio.errors, "Cannot join: " + m_joinObstacle->text.english());
+        const bool hasResponse = m_joinObstacle->kind == events::ConnectionState::Kind::Refused ||
+                                 m_joinObstacle->kind == events::ConnectionState::Kind::Joining;
+        m_exitCode = hasResponse ? 1 : kExitUnreachable;
+    } else if (!m_firstFailure.empty()) {
+        printError(m_stdio.errors, "A command failed: " + m_firstFailure);
+        m_exitCode = 1;
+    }
+}
+
+void NodeProgram::recordFailure(const std::string& reason) {
+    if (m_firstFailure.empty()) {
+        m_firstFailure = reason.empty() ? "no reason was given" : reason;
     }
 }
 
@@ -217,7 +248,7 @@ void NodeProgram::handle(const events::FeedRecord& record) {
         print(record);
     }
     if (result && result->final && !result->ok) {
-        m_hasFailedCommand = true;
+        recordFailure(result->text.phrase().english());
     }
     if (record.asChangeOf(Part::Start)) {
         m_hasStarted = true;
@@ -234,7 +265,13 @@ void NodeProgram::handleConnection(const events::FeedRecord& record,
     if (needsApproval) {
         return;
     }
-    if (state.kind == events::ConnectionState::Kind::Reconnecting) {
+    using Kind = events::ConnectionState::Kind;
+    if (state.kind == Kind::Joined || state.kind == Kind::Observing) {
+        m_joinObstacle.reset();
+    } else if (m_joinObstacle && state.kind != Kind::Leaving && state.kind != Kind::Left) {
+        m_joinObstacle = state;
+    }
+    if (state.kind == Kind::Reconnecting) {
         yieldTerminal(true);
     }
     const bool isAsking = m_joinPrompt.handleState(state, *m_session);

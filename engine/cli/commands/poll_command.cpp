@@ -319,11 +319,15 @@ void PollCommand::printFinalOutput() {
             m_loop.print(formatLogLine(now, "traffic", trafficText(traffic)));
         }
     }
-    if (exitCode() == kExitUnreachable && m_diagnosedSeeds == 0) {
-        printError(m_stdio.errors,
-                   "Cannot reach the cluster: the run ended before a node responded");
+    if (const std::string reason = explainFailure(); !reason.empty()) {
+        printError(m_stdio.errors, reason);
     }
     m_loop.stop();
+}
+
+std::string PollCommand::explainFailure() const {
+    const bool isUnexplained = exitCode() == kExitUnreachable && m_diagnosedSeeds == 0;
+    return isUnexplained ? "Cannot reach the cluster: the run ended before a node responded" : "";
 }
 
 int PollCommand::exitCode() const {
@@ -343,8 +347,7 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments
     const bool isStatus = subcommand == PollSubcommand::Status;
     options.settings.mode =
         isStatus ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
-    options::GivenSettings given{
-        isStatus ? session::SettingRoute::Status : session::SettingRoute::Poll, keys};
+    options::GivenSettings given{command.route, keys};
     options::addSeedOption(app, given, "address", command.addressHelp);
     options::addSettingOptions(app, given);
     addPollOptions(app, options);

@@ -42,6 +42,9 @@ protected:
     /// Prints the diagnosis to the error stream, to explain a failure.
     virtual void onDiagnosis(const events::EndpointDiagnosed& diagnosed);
     virtual int exitCode() const;
+    /// Returns why the command could not do its job. Empty if it could, or if the error stream
+    /// already has a diagnosis.
+    virtual std::string explainFailure() const;
 
     swim::CommandId submit(session::SessionCommand command);
     /// Calls `work` after `delay`, unless the run is ending by then.
@@ -95,6 +98,7 @@ private:
 
 /// The parts of a polling subcommand, which its source file defines.
 struct PollCommandDefinition {
+    session::SettingRoute route;
     const char* addressHelp;
     /// Help text printed after the options and before the common footer.
     const char* footer;

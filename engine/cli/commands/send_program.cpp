@@ -340,7 +340,7 @@ void rejectUnusedSendOptions(const CLI::App& app, const SendProgramOptions& opti
     }
     for (const session::Setting& row : session::settingTable()) {
         const bool isOnlyForJoin = row.isAcceptedBy(session::SettingRoute::Send) &&
-                                   !row.isAcceptedBy(session::SettingRoute::Poll);
+                                   row.use == session::Setting::Use::LocalNode;
         if (isOnlyForJoin && !options.needsJoin() && app.count(row.optionName()) > 0) {
             options::reject(row.optionName() + " requires --broadcast or --event");
         }
@@ -404,7 +404,9 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         rejectUnusedSendOptions(app, options);
         options::rejectIfFailed(given.applyTo(options.settings));
         assignSendOperands(operands, options);
-        options.settings.seeds = given.agent.addPort(options.settings.seeds);
+        if (given.agent) {
+            options.settings.seeds = given.agent->addPort(options.settings.seeds);
+        }
         if (!options.needsJoin()) {
             options.settings.autoStart = false;
             options.settings.pollInterval = {};

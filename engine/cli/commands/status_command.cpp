@@ -58,7 +58,8 @@ void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     // A lone node has usually lost its cluster. Further addresses or pods lead to a more specific
     // finding.
     const bool hasOneAddress = settings.seeds.size() == 1 && !settings.kube();
-    if (!options.interval && hasOneAddress && app.count("--expect") == 0) {
+    const bool hasExpectation = app.count("--expect") > 0 || settings.expectedNodes > 0;
+    if (!options.interval && hasOneAddress && !hasExpectation) {
         settings.expectedNodes = 2;
     }
     if (settings.recording) {
@@ -78,6 +79,8 @@ private:
     void start() override;
     void onPollFinished(const events::PollRound& progress) override;
     int exitCode() const override;
+    std::string explainFailure() const override;
+    const diagnosis::Check* findUnfinishedAgentCheck() const;
     void awaitReport();
     void awaitNextEngine();
 
@@ -111,7 +114,25 @@ int StatusCommand::exitCode() const {
     const int code = PollCommand::exitCode();
     const bool isCutShort =
         !m_options.interval && !m_hasConcluded && !m_report.results().status->headline.isHealthy();
-    return code == 0 && isCutShort ? kExitFindings : code;
+    return code == 0 && (isCutShort || findUnfinishedAgentCheck()) ? kExitFindings : code;
+}
+
+const diagnosis::Check* StatusCommand::findUnfinishedAgentCheck() const {
+    for (const diagnosis::Check& check : m_report.results().status->checks) {
+        if (check.kind == diagnosis::Check::Kind::Agent &&
+            check.state != diagnosis::Check::State::Checked) {
+            return &check;
+        }
+    }
+    return nullptr;
+}
+
+std::string StatusCommand::explainFailure() const {
+    if (PollCommand::exitCode() != 0 || exitCode() == 0) {
+        return PollCommand::explainFailure();
+    }
+    const diagnosis::Check* agent = findUnfinishedAgentCheck();
+    return agent ? agent->text.english() : "Cannot complete the checks: the run ended early";
 }
 
 /// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
@@ -173,6 +194,7 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
 }  // namespace
 
 const PollCommandDefinition kStatusCommand{
+    session::SettingRoute::Status,
     "Discover the cluster through these nodes (default: list possible nodes on this host)",
     "Prints the status, the incidents, the nodes and the checks in under 100 lines. Above 40\n"
     "nodes, only those with problems are listed. If the member lists contain more than 256 hosts\n"
@@ -184,6 +206,8 @@ const PollCommandDefinition kStatusCommand{
     "ack consumes one retransmission of every broadcast that it carries. If a signal or --for "
     "ends\n"
     "such a run before it has a result, the exit status is 1.\n",
-    addStatusOptions, configureStatus, runStatus};
+    addStatusOptions,
+    configureStatus,
+    runStatus};
 
 }  // namespace swimscope::cli

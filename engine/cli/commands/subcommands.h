@@ -22,18 +22,18 @@ inline constexpr Subcommand kConnectivity{"connectivity",
 inline constexpr Subcommand kDoctor{"doctor",
                                     "Diagnose why an address cannot be polled or joined."};
 inline constexpr Subcommand kJoin{"join", "Join a cluster as a node and read console commands."};
-inline constexpr Subcommand kSend{"send", "Send a message to nodes without joining."};
+inline constexpr Subcommand kSend{"send", "Send a message, a broadcast or a user event."};
 inline constexpr Subcommand kServe{"serve",
                                    "Monitor clusters unattended and serve Prometheus metrics."};
 inline constexpr Subcommand kReplay{"replay",
                                     "Print the events in a recording or a packet capture."};
 inline constexpr Subcommand kReport{"report", "Write an HTML incident report from a recording."};
 inline constexpr Subcommand kSimulate{"simulate", "Simulate a cluster in virtual time."};
+/// Internal, so the help and the completion omit it.
 inline constexpr Subcommand kStream{"stream", "Run the engine for a session that uses --via."};
 
-inline constexpr std::array<Subcommand, 11> kSubcommands{
-    kMembers, kStatus, kConnectivity, kDoctor,   kJoin,  kSend,
-    kServe,   kReplay, kReport,       kSimulate, kStream};
+inline constexpr std::array<Subcommand, 10> kSubcommands{
+    kMembers, kStatus, kConnectivity, kDoctor, kJoin, kSend, kServe, kReplay, kReport, kSimulate};
 
 inline constexpr const char* kProgramDescription =
     "Run a headless memberlist node, or inspect a cluster without joining it.";

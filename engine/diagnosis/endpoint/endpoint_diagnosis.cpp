@@ -83,12 +83,12 @@ EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
 }  // namespace
 
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
-                                   const ProductList& products) {
+                                   const ProductList& products, const ConfiguredAgent& agent) {
     const Facts signs = collectObservations(check, products);
     EndpointDiagnosis finding;
     finding.cause = findEndpointCause(signs);
     // The message points into `endpoint`.
-    const CheckedEndpoint endpoint{check, products};
+    const CheckedEndpoint endpoint{check, products, agent};
     const EndpointMessage message =
         finding.cause ? findRule(*finding.cause).endpoint.report(endpoint) : describeHealthy(check);
     if (finding.cause && isSymptom(*finding.cause)) {

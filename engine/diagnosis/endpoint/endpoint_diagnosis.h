@@ -8,6 +8,7 @@
 #include "engine/base/address.h"
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
+#include "engine/diagnosis/configured_agent.h"
 #include "engine/diagnosis/finding.h"
 #include "engine/poller/doctor/endpoint_check_result.h"
 
@@ -55,7 +56,7 @@ using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
 /// Diagnoses an endpoint. The cause is the first rule whose endpoint clause matches.
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
-                                   const ProductList& products);
+                                   const ProductList& products, const ConfiguredAgent& agent = {});
 /// Returns the most severe diagnosis, or the first one in a tie. `findings` must not be empty.
 const EndpointDiagnosis& worstDiagnosis(const EndpointDiagnoses& findings);
 

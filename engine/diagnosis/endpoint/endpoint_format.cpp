@@ -159,6 +159,36 @@ std::string quoteUntrusted(std::string_view text) {
     return '\'' + base::truncateText(sanitize(text), 80) + '\'';
 }
 
+Phrase formatKeyAdvice(const CheckedEndpoint& check, Phrase advice) {
+    if (!check.agent.suppliesKeys) {
+        return advice;
+    }
+    if (check.address.isSameAddress(check.agent.address)) {
+        return phrase(
+            "Check the keyring file and the command line of the agent, which runs with other keys "
+            "than its configuration has. Restart the agent if its configuration has changed.");
+    }
+    return phrase(
+        "Set the same gossip key on the configured agent and on the node at {0}. Also replace a "
+        "keyring file (Consul: serf/local.keyring), which overrides the configured key.",
+        check.address.toString());
+}
+
+Phrase formatLabelAdvice(const CheckedEndpoint& check, Phrase advice) {
+    if (!check.agent.suppliesLabel) {
+        return advice;
+    }
+    if (check.address.isSameAddress(check.agent.address)) {
+        return phrase(
+            "Check the command line of the agent, which runs with another label than its "
+            "configuration has. Restart the agent if its configuration has changed.");
+    }
+    return phrase(
+        "Set the same memberlist.cluster_label on the configured agent and on the node at {0}, "
+        "unless that node belongs to another cluster.",
+        check.address.toString());
+}
+
 Phrase formatGossipPortAdvice(const CheckedEndpoint& check) {
     const ProductPort* port = check.knownPort();
     if (port && port->use == PortService::GossipOverHttp2) {

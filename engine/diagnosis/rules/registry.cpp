@@ -139,8 +139,8 @@ private:
                 continue;
             }
             if (!finding) {
-                const EndpointMessage message =
-                    rule.endpoint.report({mismatch.check, m_context.products()});
+                const EndpointMessage message = rule.endpoint.report(
+                    {mismatch.check, m_context.products(), m_context.store.agent.config});
                 finding = &out.add("protocol").evidence(message.text).advice(message.advice);
             }
             if (!m_context.evidence.cluster.has(Fact::PeersReadable)) {

@@ -290,7 +290,8 @@ private:
         if (hasNewMatchers) {
             silence.set_id(makeUuid(std::hash<std::string>()(record.SerializeAsString())));
             m_result.note = base::phrase(
-                "{0} Changed matchers create the new silence {1}. The original stays in effect.",
+                "{0} Changed matchers create the new silence {1}, and the original stays in "
+                "effect.",
                 m_result.note, silence.id());
         }
     }

@@ -311,6 +311,8 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         summary.checks.push_back(
             {Check::Kind::Product, Check::State::Failed, std::move(text), "ring"});
     };
+    const bool isFactorKnown = store.agent.config.replicationFactor > 0;
+    const bool mayLackIngesters = !isFactorKnown && !hasPartitionRing() && hasSingleIngester(*this);
     if (m_isAlwaysTruncated) {
         addFailure(phrase("Rings: a part of the state is not decoded"));
     } else if (!m_undecodedRings.empty()) {
@@ -320,8 +322,7 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         }
         addFailure(plural(keys.size(), "Rings: the ring {0} is not decoded",
                           "Rings: the rings {0} are not decoded", formatList(keys, 2)));
-    } else if (!hasPartitionRing() && hasSingleIngester(*this) &&
-               countResponses(status).expected > 1) {
+    } else if (mayLackIngesters && countResponses(status).expected > 1) {
         addFailure(
             phrase("Rings: only one ingester, so writes fail unless the replication factor is 1"));
     } else if (!rings().empty() || !partitionRings().empty()) {
@@ -332,8 +333,12 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
     }
     summary.checks.push_back(
         {Check::Kind::Product, Check::State::NotChecked,
-         phrase("Writes not tested: gossip does not show the replication factor, the heartbeat "
-                "timeout or the state of the gRPC ports"),
+         isFactorKnown
+             ? phrase("Writes not tested: gossip does not show the heartbeat timeout or the state "
+                      "of the gRPC ports")
+             : phrase(
+                   "Writes not tested: gossip does not show the replication factor, the heartbeat "
+                   "timeout or the state of the gRPC ports"),
          "ring-settings"});
     summary.condition =
         partitionRings().empty() ? rings().front().summary() : partitionRings().front().summary();

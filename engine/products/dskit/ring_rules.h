@@ -15,10 +15,17 @@ bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
 bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance,
                        RecheckRequests& rechecks);
 
-/// Returns true if writes to these ingesters fail with the default replication factor of 3.
-/// `failed` is a part of `rows`.
+/// Returns the replication factor from the agent's configuration, or else the usual 3.
+std::size_t findReplicationFactor(const ConfiguredAgent& agent);
+/// Returns a sentence that names that factor and its source.
+base::Phrase describeReplicationFactor(const ConfiguredAgent& agent);
+/// Returns the number of replicas that must accept a write.
+constexpr std::size_t findWriteQuorum(std::size_t factor) {
+    return factor / 2 + 1;
+}
+/// Returns true if some writes to these ingesters fail. `failed` is a part of `rows`.
 bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
-                        std::span<const RingRow* const> failed);
+                        std::span<const RingRow* const> failed, std::size_t factor);
 
 /// dskit's part of bad-advertise-address.
 void reportWrongGossipAddresses(const RuleContext& context, const DskitTracker& dskit,

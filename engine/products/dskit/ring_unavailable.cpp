@@ -85,7 +85,20 @@ void reportMissingIngesters(const RuleContext& context, Reporter& out) {
         return;
     }
     const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
-    if (ingesters && ingesters->rows.size() == 1 && ingesters->leftCount > 0) {
+    const std::size_t count = ingesters ? ingesters->rows.size() : 0;
+    const ConfiguredAgent& agent = context.store.agent.config;
+    if (const std::size_t quorum = findWriteQuorum(agent.replicationFactor);
+        count > 0 && count < quorum) {
+        out.add("ingesters")
+            .text(phrase("Writes fail: the ring has {0} of the {1} required ingesters", count,
+                         quorum))
+            .evidence(describeReplicationFactor(agent))
+            .advice(
+                phrase("Check that the other ingesters are running and have joined, or lower {0}.",
+                       agent.replicationSetting));
+        return;
+    }
+    if (count == 1 && ingesters->leftCount > 0 && agent.replicationFactor == 0) {
         out.add("ingesters")
             .severity(Severity::Warning)
             .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
@@ -140,7 +153,8 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
             failed.push_back(&row);
         }
     }
-    if (failed.empty() || !hasLostWriteQuorum(rows, failed)) {
+    const ConfiguredAgent& agent = context.store.agent.config;
+    if (failed.empty() || !hasLostWriteQuorum(rows, failed, findReplicationFactor(agent))) {
         return;
     }
     std::vector<std::string> nodes;
@@ -149,11 +163,12 @@ void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Rep
     }
     FindingBuilder& finding = out.add("ingesters").culprits(nodes);
     finding
-        .text(
-            phrase("Writes fail: {0} of {1} ingesters are unavailable", failed.size(), rows.size()))
+        .text(plural(failed.size(), "Writes fail: {0} of {1} ingesters is unavailable",
+                     "Writes fail: {0} of {1} ingesters are unavailable", failed.size(),
+                     rows.size()))
         .evidence(formatLabeledNames(phrase("Unavailable"), nodes))
-        .evidence(phrase("With the default replication factor of 3, some or all writes fail. "
-                         "Gossip does not show the factor."));
+        .evidence(phrase("Some or all writes lack a quorum"))
+        .evidence(describeReplicationFactor(agent));
     if (group.empty()) {
         finding.advice(
             phrase("Restore {0}. Select Forget on the ring page only for an ingester that is "
@@ -191,10 +206,26 @@ void reportUnavailableRings(const RuleContext& context, Reporter& out) {
 
 }  // namespace
 
-/// A write needs two of its three replicas, which are on different ingesters and, if there are
-/// zones, in different zones.
+std::size_t findReplicationFactor(const ConfiguredAgent& agent) {
+    constexpr std::size_t kUsualFactor = 3;
+    return agent.replicationFactor > 0 ? agent.replicationFactor : kUsualFactor;
+}
+
+Phrase describeReplicationFactor(const ConfiguredAgent& agent) {
+    if (agent.replicationFactor == 0) {
+        return phrase("A replication factor of 3 is assumed, because gossip does not show it");
+    }
+    return phrase("The replication factor is {0}, according to {1} in the agent configuration",
+                  findReplicationFactor(agent), agent.replicationSetting);
+}
+
+/// The replicas of a write are on different ingesters and, if there are zones, in different zones.
 bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
-                        std::span<const RingRow* const> failed) {
+                        std::span<const RingRow* const> failed, std::size_t factor) {
+    const std::size_t quorum = findWriteQuorum(factor);
+    if (!failed.empty() && rows.size() - failed.size() < quorum) {
+        return true;
+    }
     std::set<std::string_view> zones;
     for (const RingRow* row : rows) {
         zones.insert(row->entry.zone);
@@ -203,7 +234,8 @@ bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
     for (const RingRow* row : failed) {
         failedDomains.insert(row->entry.zone.empty() ? row->entry.id : row->entry.zone);
     }
-    return failedDomains.size() > 1 || (zones.size() < 3 && 2 * failed.size() >= rows.size());
+    return failedDomains.size() > factor - quorum ||
+           (zones.size() < factor && 2 * failed.size() >= rows.size());
 }
 
 Rule makeRingUnavailableRule() {

@@ -45,7 +45,7 @@ struct RingEntry {
 
 /// Returns true if writes fail once the unhealthy instances of the ring are confirmed to have
 /// failed.
-bool mayHaveLostWriteQuorum(const RingStatus& ring) {
+bool mayHaveLostWriteQuorum(const RingStatus& ring, std::size_t factor) {
     std::vector<const RingRow*> rows;
     std::vector<const RingRow*> unhealthy;
     for (const RingRow& row : ring.rows) {
@@ -54,7 +54,7 @@ bool mayHaveLostWriteQuorum(const RingStatus& ring) {
             unhealthy.push_back(&row);
         }
     }
-    return ring.isIngesterRing() && hasLostWriteQuorum(rows, unhealthy);
+    return ring.isIngesterRing() && hasLostWriteQuorum(rows, unhealthy, factor);
 }
 
 /// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
@@ -201,9 +201,15 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
     } else if (findDskit(context).hasPartitionRing()) {
         finding.evidence(phrase("The instance owns no partition"));
     } else if (first.ring.isIngesterRing()) {
-        finding.evidence(
-            phrase("With a replication factor of 3, writes survive one unhealthy "
-                   "ingester or zone. Gossip does not show the factor."));
+        const ConfiguredAgent& agent = context.store.agent.config;
+        const std::size_t factor = findReplicationFactor(agent);
+        const std::size_t tolerated = factor - findWriteQuorum(factor);
+        finding
+            .evidence(tolerated == 0
+                          ? phrase("Writes do not survive an unhealthy ingester")
+                          : counted(tolerated, "Writes survive {0} unhealthy ingester or zone",
+                                    "Writes survive {0} unhealthy ingesters or zones"))
+            .evidence(describeReplicationFactor(agent));
     } else {
         finding.evidence(
             phrase("The fault is outside the ingester ring, which receives the writes"));
@@ -259,7 +265,8 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     std::map<std::string_view, std::vector<RingEntry>> byNode;
     for (const RingStatus& ring : findDskit(context).rings()) {
         const bool doWritesFail =
-            !findDskit(context).hasPartitionRing() && mayHaveLostWriteQuorum(ring);
+            !findDskit(context).hasPartitionRing() &&
+            mayHaveLostWriteQuorum(ring, findReplicationFactor(context.store.agent.config));
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
             if (const RingFault fault =

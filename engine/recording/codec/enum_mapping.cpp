@@ -306,8 +306,24 @@ std::optional<pb::HeadlinePage> toWire(diagnosis::Headline::Page value) {
     return std::nullopt;
 }
 
+std::optional<pb::AgentLocation> toWire(diagnosis::ConfiguredAgent::Location value) {
+    switch (value) {
+        case diagnosis::ConfiguredAgent::Location::None:
+            return pb::AGENT_LOCATION_NONE;
+        case diagnosis::ConfiguredAgent::Location::Known:
+            return pb::AGENT_LOCATION_KNOWN;
+        case diagnosis::ConfiguredAgent::Location::Unknown:
+            return pb::AGENT_LOCATION_UNKNOWN;
+        case diagnosis::ConfiguredAgent::Location::NotGossiping:
+            return pb::AGENT_LOCATION_NOT_GOSSIPING;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::CoverageKind> toWire(diagnosis::Check::Kind value) {
     switch (value) {
+        case diagnosis::Check::Kind::Agent:
+            return pb::COVERAGE_KIND_AGENT;
         case diagnosis::Check::Kind::MemberViews:
             return pb::COVERAGE_KIND_MEMBER_VIEWS;
         case diagnosis::Check::Kind::SkippedNodes:

@@ -28,6 +28,7 @@ std::optional<pb::Severity> toWire(diagnosis::Severity value);
 std::optional<pb::FindingState> toWire(diagnosis::FindingState value);
 std::optional<pb::Health> toWire(diagnosis::Health value);
 std::optional<pb::HeadlinePage> toWire(diagnosis::Headline::Page value);
+std::optional<pb::AgentLocation> toWire(diagnosis::ConfiguredAgent::Location value);
 std::optional<pb::CoverageKind> toWire(diagnosis::Check::Kind value);
 std::optional<pb::CoverageState> toWire(diagnosis::Check::State value);
 std::optional<pb::RequestedProbe> toWire(diagnosis::Probe value);

@@ -326,6 +326,17 @@ void map(Mapper& mapper, pb::RaftQueried& pb, diagnosis::RaftQueried& value) {
     PB_REPEATED(peers, peers);
 }
 
+void map(Mapper& mapper, pb::ConfiguredAgent& pb, diagnosis::ConfiguredAgent& value) {
+    PB_FIELD(location, location);
+    PB_FIELD(address, address);
+    PB_FIELD(name, name);
+    PB_FIELD(supplies_keys, suppliesKeys);
+    PB_FIELD(supplies_label, suppliesLabel);
+    PB_FIELD(http_port, httpPort);
+    PB_FIELD(replication_factor, replicationFactor);
+    PB_FIELD(replication_setting, replicationSetting);
+}
+
 void map(Mapper& mapper, pb::Pod& pb, diagnosis::Pod& value) {
     PB_FIELD(name, name);
     PB_FIELD(address, address);
@@ -417,7 +428,7 @@ void map(Mapper& mapper, pb::MemberRole& pb, app_protocols::MemberRole& value) {
 }
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
-    static_assert(std::variant_size_v<diagnosis::Input> == 35,
+    static_assert(std::variant_size_v<diagnosis::Input> == 36,
                   "Add the new input to recording.proto and to this function");
     PB_ALTERNATIVE(fetch_succeeded, poller::FetchSucceeded);
     PB_ALTERNATIVE(fetch_failed, poller::FetchFailed);
@@ -448,6 +459,7 @@ bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
     PB_ALTERNATIVE(pods_listed, diagnosis::PodsListed);
     PB_ALTERNATIVE(raft_querying_changed, diagnosis::RaftQueryingChanged);
     PB_ALTERNATIVE(raft_queried, diagnosis::RaftQueried);
+    PB_ALTERNATIVE(configured_agent, diagnosis::ConfiguredAgent);
     PB_ALTERNATIVE(local_node_started, diagnosis::LocalNodeStarted);
     PB_ALTERNATIVE(local_node_stopped, diagnosis::LocalNodeStopped);
     PB_ALTERNATIVE(inbound_udp_checked, diagnosis::InboundUdpChecked);

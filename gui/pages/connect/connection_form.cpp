@@ -14,8 +14,8 @@
 #include <QToolButton>
 #include <algorithm>
 
-#include "engine/base/agent_config.h"
 #include "engine/products/products.h"
+#include "engine/session/agent/agent_description.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"
@@ -54,16 +54,12 @@ bool isSettingUsed(const session::Setting& setting, const session::Source& sourc
     return setting.appliesTo(source);
 }
 
-bool isLocalNodeSetting(const session::Setting& setting) {
-    return setting.isAcceptedBy(session::SettingRoute::Node) &&
-           !setting.isAcceptedBy(session::SettingRoute::Status);
-}
-
 /// Returns why the form disables the control of `setting`, or an empty string.
 QString describeUnusedSetting(const session::Setting& setting, const ConnectionSettings& entered) {
     if (isSettingUsed(setting, entered.source)) {
-        return reasonIf(isLocalNodeSetting(setting) && entered.mode != AccessMode::Join,
-                        ConnectionForm::tr("Available only in Join mode"));
+        return reasonIf(
+            setting.use == session::Setting::Use::LocalNode && entered.mode != AccessMode::Join,
+            ConnectionForm::tr("Available only in Join mode"));
     }
     if (entered.attach()) {
         return ConnectionForm::tr("Not used when attaching to a service");
@@ -264,12 +260,12 @@ void ConnectionForm::addAgentConfigControls() {
     QPushButton* button = makeButton(box, QStringLiteral("agentConfigButton"));
     button->setText(tr("Read configuration"));
     button->setToolTip(
-        tr("Read the addresses and the key from a configuration of Consul, Nomad or Serf"));
+        tr("Read the configuration of a Consul, Nomad, Serf, Loki, Mimir or Tempo agent"));
     auto* menu = new QMenu(button);
     menu->addAction(tr("Open file…"), this, [this, button] {
-        loadAgentConfig(
-            chooseFileToOpen(*this, button->text(),
-                             {tr("Agent configurations (*.hcl *.json)"), tr("All files (*)")}));
+        loadAgentConfig(chooseFileToOpen(
+            *this, button->text(),
+            {tr("Agent configurations (*.hcl *.json *.yaml *.yml)"), tr("All files (*)")}));
     });
     menu->addAction(tr("Open folder…"), this, [this, button] {
         loadAgentConfig(QFileDialog::getExistingDirectory(this, button->text()));
@@ -283,27 +279,46 @@ void ConnectionForm::addAgentConfigControls() {
         box->layout()->addWidget(label);
         label->hide();
     }
+    // Other addresses may belong to another cluster.
+    connect(&box->lineEdit(), &QLineEdit::textEdited, this, [this] {
+        m_agent = {};
+        m_agentSummary->hide();
+    });
 }
 
 void ConnectionForm::loadAgentConfig(const QString& path) {
     if (path.isEmpty()) {
         return;
     }
-    const auto config = base::readAgentConfig(QFile::encodeName(path).toStdString());
+    const bool isDirect = std::holds_alternative<session::DirectSource>(enteredSource());
+    const auto config =
+        session::readAgentConfig(QFile::encodeName(path).toStdString(),
+                                 isDirect ? session::describeThisHost() : session::AgentHost{});
     if (!config) {
         m_agentSummary->hide();
         setTextOrHide(*m_agentError, translatePhrase(config.error().phrase()));
         return;
     }
     SettingField& seeds = *findField("seeds");
-    if (!config->seeds.empty()) {
-        seeds.load({{"seeds", config->seeds}});
+    m_agent = config->agent;
+    if (const std::vector<std::string> addresses = config->listSeeds(); !addresses.empty()) {
+        seeds.load({{"seeds", addresses}});
     } else if (const auto entered = seeds.value()) {
         seeds.load({{"seeds", config->addPort(*entered)}});
     }
-    if (config->key) {
-        setKeys({*config->key});
+    if (!config->keys.empty()) {
+        setKeys(config->keys);
         m_keys.edited = true;
+    }
+    if (config->agent.suppliesLabel && config->label) {
+        findField("label")->load({{"label", {*config->label}}});
+    }
+    if (!config->app.empty()) {
+        m_requestedApp = QString::fromStdString(config->app);
+        fillAppChoices();
+    }
+    if (SettingField* expected = findField("expect"); !expected->value()) {
+        expected->load({{"expect", {std::to_string(config->expectedNodes)}}});
     }
     if (config->isEncrypted) {
         m_keys.required = true;
@@ -327,8 +342,10 @@ void ConnectionForm::addKeyControls() {
     box->addButton(show);
     m_keyringWarning = makeParagraph(box, QStringLiteral("keyringNotice"), FontRole::Small, "hint");
     box->layout()->addWidget(m_keyringWarning);
-    connect(&keys, &QLineEdit::textEdited, this,
-            [this] { m_keys = {/*edited=*/true, /*required=*/false}; });
+    connect(&keys, &QLineEdit::textEdited, this, [this] {
+        m_keys = {/*edited=*/true, /*required=*/false};
+        m_agent.suppliesKeys = false;
+    });
     connect(show, &QToolButton::toggled, this, [&keys, show](bool visible) {
         keys.setEchoMode(visible ? QLineEdit::Normal : QLineEdit::Password);
         show->setIcon(icon(visible ? QStringLiteral("eye-off") : QStringLiteral("observe"),
@@ -368,6 +385,7 @@ QLineEdit& ConnectionForm::lineEdit(Field which) const {
 void ConnectionForm::loadProfile(const ClusterProfile& profile) {
     const ConnectionSettings& settings = profile.settings;
     QSignalBlocker blocker(this);
+    m_agent = settings.agent;
     m_agentSummary->hide();
     m_agentError->hide();
     m_profileInfo.name->setText(profile.name);
@@ -458,6 +476,10 @@ ConnectionSettings ConnectionForm::settings() const {
         } else if (values.contains(setting.key)) {
             static_cast<void>(setting.codec.parse(values[setting.key], setting.key, settings));
         }
+    }
+    settings.agent = m_agent;
+    if (settings.seeds.empty()) {
+        settings.agent.location = diagnosis::ConfiguredAgent::Location::None;
     }
     settings.mode = settings.attach() ? AccessMode::Observe : m_modeSelector->mode();
     settings.encrypted = !settings.attach() && (m_keys.required || !settings.keys.empty());

@@ -31,7 +31,7 @@ public:
     explicit ConnectionForm(KeyStore& keyStore, QWidget* parent = nullptr);
     /// Fills the fields from `profile`. The profile's ID is ignored.
     void loadProfile(const ClusterProfile& profile);
-    /// Fills the address and the key from a file or folder of Consul, Nomad or Serf, and shows the
+    /// Fills the fields from the configuration file or folder of an agent, and shows the
     /// result or the error. Keeps a field for which there is no value. Ignores an empty path.
     void loadAgentConfig(const QString& path);
     void setKeys(const std::vector<base::Bytes>& keys);
@@ -96,6 +96,8 @@ private:
     bool m_isCommandApproved = true;
     /// The stored settings of the loaded profile. Those without a field stay unchanged.
     session::SettingValues m_loaded;
+    /// The agent of the last configuration that was read. A profile does not store it.
+    diagnosis::ConfiguredAgent m_agent;
     QString m_validationError;
 
     std::vector<SettingField*> m_fields;

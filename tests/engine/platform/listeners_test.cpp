@@ -47,7 +47,6 @@ TEST_F(LocalListeners, ListsEachAddressOnceWithItsProgram) {
     addListener("0500000A:206D");
     addOwnerOfLastSocket("7", "consul");
     addListener("00000000:1F0A");
-    addListener("00000000000000000000000000000000:1F0A");
     addListener("00000000000000000000000001000000:1228");
     EXPECT_EQ(findLocalListeners(m_root),
               (List{{"[::1]:4648", ""}, {"127.0.0.1:7946", ""}, {"10.0.0.5:8301", "consul"}}));
@@ -59,6 +58,25 @@ TEST_F(LocalListeners, OmitsOtherServicesAndThisProcess) {
     addListener("0100007F:1F0A");
     addOwnerOfLastSocket("self", "swimscope");
     EXPECT_EQ(findLocalListeners(m_root), List{});
+}
+
+TEST_F(LocalListeners, OmitsTheEphemeralPortOfAnotherSwimscope) {
+    std::filesystem::create_directories(m_root / "sys/net/ipv4");
+    std::ofstream(m_root / "sys/net/ipv4/ip_local_port_range") << "32768\t60999\n";
+    addListener("00000000:1F0A");
+    addOwnerOfLastSocket("7", "swimscope-node");
+    addListener("00000000:9000");
+    addOwnerOfLastSocket("8", "swimscope-node");
+    addListener("00000000:9001");
+    addOwnerOfLastSocket("9", "shop");
+    EXPECT_EQ(findLocalListeners(m_root),
+              (List{{"127.0.0.1:7946", "swimscope-node"}, {"127.0.0.1:36865", "shop"}}));
+}
+
+TEST_F(LocalListeners, FindsATcpListenerWithoutUdp) {
+    addSocket("tcp", "0500000A:1F0A", "0A");
+    EXPECT_EQ(findTcpListener(7946, m_root), "10.0.0.5:7946");
+    EXPECT_EQ(findTcpListener(7947, m_root), std::nullopt);
 }
 
 TEST_F(LocalListeners, RequiresUnconnectedSocketsAtOneAddress) {

@@ -63,14 +63,17 @@ void reportPrimaryKeys(const RuleContext& context, Reporter& out) {
 }
 
 EndpointMessage describeUnknownKey(const CheckedEndpoint& check) {
-    return {phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
-                   "The configured keys work for other nodes.",
-                   check.address.toString()),
+    return {
+        phrase("The node at {0} is running, but it encrypts with a key that is not configured. "
+               "The configured keys work for other nodes.",
+               check.address.toString()),
+        formatKeyAdvice(
+            check,
             phrase("Set the cluster's current gossip key on the node at {0}, also in any keyring "
                    "file (Consul: serf/local.keyring), and restart the node. If its key is the new "
                    "key of a rotation, add that key to Swimscope instead.",
-                   check.address.toString()),
-            &check.first()};
+                   check.address.toString())),
+        &check.first()};
 }
 
 }  // namespace

@@ -10,22 +10,26 @@ EndpointMessage describeLabelMismatch(const CheckedEndpoint& check) {
     if (poller::omitsLabel(last.request.kind)) {
         return {phrase("The node at {0} does not use a label, but label {1} is configured.",
                        address, quoteUntrusted(check.label)),
-                phrase("Remove the label from the connection settings (CLI: --label) if the "
-                       "cluster uses none. Otherwise set the cluster's label on this node."),
+                formatLabelAdvice(
+                    check,
+                    phrase("Remove the label from the connection settings (CLI: --label) if the "
+                           "cluster uses none. Otherwise set the cluster's label on this node.")),
                 &last};
     }
     return {check.label.empty()
                 ? phrase("The node at {0} requires a label, but none is configured.", address)
                 : phrase("The label {1} does not match the one used by the node at {0}.", address,
                          quoteUntrusted(check.label)),
-            poller::usesDskit(last.request.kind)
-                ? phrase("Check that the node at {0} has the -memberlist.cluster-label of its "
-                         "peers. Set that label in the connection settings (CLI: --label).",
-                         check.address.toString())
-                : phrase("Check that the node at {0} has the label of its peers, which is "
-                         "NAMESPACE/NAME with prometheus-operator. Set that label in the "
-                         "connection settings (CLI: --label).",
-                         check.address.toString()),
+            formatLabelAdvice(
+                check,
+                poller::usesDskit(last.request.kind)
+                    ? phrase("Check that the node at {0} has the -memberlist.cluster-label of its "
+                             "peers. Set that label in the connection settings (CLI: --label).",
+                             check.address.toString())
+                    : phrase("Check that the node at {0} has the label of its peers, which is "
+                             "NAMESPACE/NAME with prometheus-operator. Set that label in the "
+                             "connection settings (CLI: --label).",
+                             check.address.toString())),
             &check.first()};
 }
 

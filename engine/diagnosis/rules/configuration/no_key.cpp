@@ -7,21 +7,24 @@ namespace {
 EndpointMessage describeMissingKey(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     if (first.reply == poller::CheckReply::Err) {
-        return {phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
-                       "The node returned a plaintext error: {1}.",
-                       check.address.toString(), quoteUntrusted(first.detail)),
-                phrase("Set the gossip key in the connection settings (CLI: --key-file or "
-                       "--remote-key-file). "
-                       "The cluster is partway through enabling encryption."),
-                &first};
+        return {
+            phrase("The cluster at {0} requires encryption, but no gossip key is configured. "
+                   "The node returned a plaintext error: {1}.",
+                   check.address.toString(), quoteUntrusted(first.detail)),
+            formatKeyAdvice(
+                check, phrase("Set the gossip key in the connection settings (CLI: --key-file or "
+                              "--remote-key-file). "
+                              "The cluster is partway through enabling encryption.")),
+            &first};
     }
     const unsigned version = first.bytes.size() > 5 ? first.bytes[5] : 0;
     return {phrase("The cluster at {0} is encrypted (encryption version {1}), but no gossip key is "
                    "configured.",
                    check.address.toString(), version),
-            phrase("Set the gossip key in the connection settings (CLI: --key-file or "
-                   "--remote-key-file). In "
-                   "Consul, Nomad and Serf, the key is the 'encrypt' setting."),
+            formatKeyAdvice(
+                check, phrase("Set the gossip key in the connection settings (CLI: --key-file or "
+                              "--remote-key-file). In "
+                              "Consul, Nomad and Serf, the key is the 'encrypt' setting.")),
             &first};
 }
 

@@ -14,8 +14,12 @@ void reportUnusedKey(const RuleContext& context, Reporter& out) {
             .text(phrase("Cluster not encrypted although a gossip key is configured"))
             .evidence(formatLabeledNames(phrase("Plaintext"),
                                          context.snapshot.responderNames(plaintext->second)))
-            .advice(phrase("Check that this is the intended cluster. Enable encryption on its "
-                           "nodes, or connect without a gossip key."));
+            .advice(
+                context.store.agent.config.suppliesKeys
+                    ? phrase("Check that this is the intended cluster. Enable encryption on its "
+                             "nodes, or remove the key from the agent's configuration.")
+                    : phrase("Check that this is the intended cluster. Enable encryption on its "
+                             "nodes, or connect without a gossip key."));
     }
 }
 
@@ -23,7 +27,7 @@ EndpointMessage describeNotEncrypted(const CheckedEndpoint& check) {
     return {phrase("The cluster at {0} is not encrypted, but a gossip key is configured. The node "
                    "returned an error: {1}.",
                    check.address.toString(), quoteUntrusted(check.first().detail)),
-            phrase("Connect without a gossip key."), &check.first()};
+            formatKeyAdvice(check, phrase("Connect without a gossip key.")), &check.first()};
 }
 
 }  // namespace

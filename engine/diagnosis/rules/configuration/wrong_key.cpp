@@ -20,16 +20,21 @@ EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     // The label is authenticated with each message, but a node reveals a label mismatch
     // before decryption unless it skips the label check.
     if (check.label.empty()) {
-        return {text,
+        return {
+            text,
+            formatKeyAdvice(
+                check,
                 phrase("{0} If the key is right, check whether the agent has an older keyring file "
                        "(Consul: serf/local.keyring), or set the label (CLI: --label).",
-                       advice),
-                &check.first()};
+                       advice)),
+            &check.first()};
     }
     return {text,
-            phrase("{0} If the key is right, check whether the agent has an older keyring file "
-                   "(Consul: serf/local.keyring).",
-                   advice),
+            formatKeyAdvice(
+                check,
+                phrase("{0} If the key is right, check whether the agent has an older keyring file "
+                       "(Consul: serf/local.keyring).",
+                       advice)),
             &check.first()};
 }
 

@@ -12,6 +12,48 @@ EndpointMessage describeConnectionRefused(const CheckedEndpoint& check) {
             &check.first()};
 }
 
+/// Reports a configured agent that is not running. A node that failed at the agent's address has a
+/// finding of its own, but one that left or never joined has none.
+void reportStoppedAgent(const RuleContext& context, Reporter& out) {
+    const ClusterSnapshot& snapshot = context.snapshot;
+    const AgentTracker& agent = context.store.agent;
+    // If no node responds, the session diagnoses the seeds instead.
+    if (!agent.isRefused() || snapshot.responderCount() == 0) {
+        return;
+    }
+    const MemberStatus* listed = findStatus(snapshot, agent.config.name);
+    for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
+        const MemberStatus& status = snapshot.status(member);
+        if (!agent.isAgentAddress(status.address(), snapshot.reachability())) {
+            continue;
+        }
+        if (status.verdict() != Verdict::Left) {
+            return;
+        }
+        listed = &status;
+    }
+    const std::string address = agent.config.address.toString();
+    FindingBuilder& finding = out.add("agent");
+    finding.text(phrase("Agent not listening: connection refused at {0}", address))
+        .culprit(address)
+        .markStartUnobserved()
+        .advice(phrase("Check that the agent is running with this configuration. If it has exited, "
+                       "its log has the reason."));
+    if (!listed) {
+        finding.evidence(phrase("No member list has a node at {0}", address));
+    } else if (listed->verdict() == Verdict::Left) {
+        finding.evidence(phrase("{0} has left the cluster", std::string(listed->name())));
+    } else {
+        finding.evidence(phrase("The peers list {0} at another address: {1}",
+                                std::string(listed->name()), listed->address().toString()));
+    }
+}
+
+Retest checkAgentRetest(const RuleContext& context, const Finding&) {
+    const bool isPolled = context.store.agent.config.location == ConfiguredAgent::Location::Known;
+    return isPolled ? Retest::Done : Retest::Off;
+}
+
 }  // namespace
 
 Rule makeNothingListensRule() {
@@ -19,9 +61,13 @@ Rule makeNothingListensRule() {
     return {
         .code = "nothing-listens",
         .severity = Severity::Warning,
+        .kind = RuleKind::IndependentCause,
+        .cluster = {.report = reportStoppedAgent},
         .endpoint = {.requiresAll = {Refused},
                      .excludedBy = {UdpAck, Forbidden},
                      .report = describeConnectionRefused},
+        .retest = checkAgentRetest,
+        .detection = Detection::Prompt,
     };
 }
 

@@ -28,6 +28,16 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     if (groups[1].size() == 1 && last && last->joinedAt() > context.snapshot.now() - kRejoinTime) {
         finding.markTentative();
     }
+    // The agent's configuration states that the groups belong together.
+    const std::string& agent = context.store.agent.node;
+    if (groups.size() == 2 && std::ranges::count(groups, std::vector{agent}) > 0) {
+        finding.severity(Severity::Warning)
+            .text(phrase("Agent not in its peers' cluster: {0}", agent))
+            .advice(phrase("Check the log of {0} for the reason why its join fails. Its join "
+                           "addresses respond to Swimscope.",
+                           agent));
+        return;
+    }
     // Only Serf lists failed nodes for long enough to rule out an old partition.
     if (!context.partitions.areSeparateClusters()) {
         finding.severity(groups[1].size() == 1 ? Severity::Warning : Severity::Critical)
@@ -38,7 +48,8 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         return;
     }
     // A single node is not a cluster, and agents of one datacenter belong together.
-    const bool isFault = groups.back().size() == 1 || (first && !first->role()->nodeId.empty());
+    const bool belongTogether = !agent.empty() || (first && !first->role()->nodeId.empty());
+    const bool isFault = groups.back().size() == 1 || belongTogether;
     finding.severity(isFault ? Severity::Warning : Severity::Info)
         .text(phrase("Separate clusters: {0} groups with no nodes in common", groups.size()));
 }

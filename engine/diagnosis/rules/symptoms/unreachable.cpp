@@ -113,7 +113,9 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     std::vector<std::string> names;
     for (const base::Endpoint& address : context.store.unreachableAddresses(snapshot.now())) {
         std::string name = address.toString();
-        if (context.store.isUnknownAddress(address) &&
+        const AgentTracker& agent = context.store.agent;
+        const bool isStoppedAgent = agent.isRefused() && address == agent.config.address;
+        if (context.store.isUnknownAddress(address) && !isStoppedAgent &&
             std::ranges::count(context.evidence.mismatches, name, &ProtocolMismatch::name) == 0) {
             names.push_back(std::move(name));
         }

@@ -17,10 +17,11 @@ namespace {
 
 /// The check tries the standard transport, so it can succeed where polls for dskit fail.
 diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& check,
-                                            std::string_view app) {
-    diagnosis::EndpointDiagnosis result = diagnosis::diagnoseEndpoint(check, products::all());
+                                            const LiveSettings& settings) {
+    diagnosis::EndpointDiagnosis result =
+        diagnosis::diagnoseEndpoint(check, products::all(), settings.agent);
     const poller::CheckResponse* standard = check.find(poller::CheckKind::AsConfigured);
-    if (products::all().find(app).traits().isTcpOnly && standard &&
+    if (products::all().find(settings.app).traits().isTcpOnly && standard &&
         standard->reply == poller::CheckReply::MemberList) {
         result.cause = diagnosis::CauseCode::OtherTransport;
         result.text = base::phrase("The node at {0} does not use the dskit transport.",
@@ -62,6 +63,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, SessionConfig config, Environm
 void ClusterMonitor::start(base::Instant now) {
     m_analyzer.start(now, m_history.start(m_config.context.history));
     m_analyzer.apply(now, diagnosis::NodeCountExpected{m_config.settings.expectedNodes});
+    m_analyzer.apply(now, m_config.settings.agent);
     m_analyzer.apply(now, m_config.context.pods);
     updateUdpProbing(now);
     updateAddresses(now);
@@ -328,7 +330,7 @@ void ClusterMonitor::handleCheck(const poller::EndpointChecked& checked, Output&
         return;
     }
     explainIgnoredPlaintext(*checked.result);
-    m_lastDiagnosis = {checked.id, diagnoseForApp(*checked.result, m_config.settings.app)};
+    m_lastDiagnosis = {checked.id, diagnoseForApp(*checked.result, m_config.settings)};
     const bool isInternal = checked.id >= kInternalIds;
     if (isInternal && m_config.settings.mode == AccessMode::Join) {
         output.inputs.emplace_back(*m_lastDiagnosis.finding);

@@ -35,7 +35,8 @@ std::vector<RaftTarget> RaftMonitor::listTargets() const {
     if (const std::optional<RaftTarget> target = parseRaftUrl(m_settings.raftApi)) {
         return {*target};
     }
-    return listRaftTargets(m_analyzer.status(), m_contacts, m_environment.interfaces());
+    return listRaftTargets(m_analyzer.status(), m_contacts, m_environment.interfaces(),
+                           m_settings.agent.httpPort);
 }
 
 void RaftMonitor::tick(base::Instant now) {

@@ -19,7 +19,8 @@ bool isPlainUrlCharacter(char character) {
 }
 
 std::optional<RaftTarget> makeAgentTarget(const diagnosis::MemberStatus& member,
-                                          std::span<const base::IpAddress> localAddresses) {
+                                          std::span<const base::IpAddress> localAddresses,
+                                          std::uint16_t httpPort) {
     const base::IpAddress ip = member.address().ip.unmapped();
     const bool isServer = member.role()->isServer();
     const bool isLocal = ip.isLoopback() || std::ranges::count(localAddresses, ip) > 0;
@@ -30,12 +31,16 @@ std::optional<RaftTarget> makeAgentTarget(const diagnosis::MemberStatus& member,
     if (!traits) {
         return std::nullopt;
     }
-    RaftTarget target{.agent = {ip, traits->httpPort}};
+    RaftTarget target{.agent = {ip, httpPort != 0 ? httpPort : traits->httpPort}};
     if (isServer || ip.isLoopback()) {
         target.addresses.push_back(target.agent);
     }
     if (isLocal && !ip.isLoopback()) {
-        target.addresses.push_back({base::IpAddress::v4(127, 0, 0, 1), traits->httpPort});
+        target.addresses.push_back({base::IpAddress::v4(127, 0, 0, 1), target.agent.port});
+    }
+    // The port is that of one agent, which the servers need not share.
+    if (!isLocal && target.agent.port != traits->httpPort) {
+        target.addresses.push_back({ip, traits->httpPort});
     }
     return target;
 }
@@ -70,14 +75,15 @@ std::optional<RaftTarget> parseRaftUrl(std::string_view url) {
 
 std::vector<RaftTarget> listRaftTargets(const diagnosis::ClusterStatus& status,
                                         const io::ContactPolicy& contacts,
-                                        std::span<const base::IpAddress> localAddresses) {
+                                        std::span<const base::IpAddress> localAddresses,
+                                        std::uint16_t httpPort) {
     std::vector<RaftTarget> targets;
     for (const diagnosis::MemberStatus& member : status.members) {
         const bool mayBeOutsideSubnets = status.skippedNodeCount > 0 && !member.lastResponseTime();
         if (!member.role()->isAgent || !diagnosis::isLivePeer(member) || mayBeOutsideSubnets) {
             continue;
         }
-        const std::optional<RaftTarget> target = makeAgentTarget(member, localAddresses);
+        const std::optional<RaftTarget> target = makeAgentTarget(member, localAddresses, httpPort);
         if (!target || !contacts.canContact(target->agent)) {
             continue;
         }

@@ -30,9 +30,11 @@ struct RaftTarget {
 std::optional<RaftTarget> parseRaftUrl(std::string_view url);
 
 /// Returns the APIs of the live servers that `contacts` allows, and of the agents that advertise
-/// one of `localAddresses`. Returns at most diagnosis::kMaxRaftTargets.
+/// one of `localAddresses`. Returns at most diagnosis::kMaxRaftTargets. A `httpPort` other than
+/// zero is tried before the product's default port.
 std::vector<RaftTarget> listRaftTargets(const diagnosis::ClusterStatus& status,
                                         const io::ContactPolicy& contacts,
-                                        std::span<const base::IpAddress> localAddresses);
+                                        std::span<const base::IpAddress> localAddresses,
+                                        std::uint16_t httpPort = 0);
 
 }  // namespace swimscope::session

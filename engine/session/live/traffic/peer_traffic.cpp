@@ -13,8 +13,9 @@ namespace swimscope::session {
 base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::readPipe(const std::string& path) {
     // The packets of a file are older than the member lists that would name them.
     if (std::error_code ignored; path != "-" && !std::filesystem::is_fifo(path, ignored)) {
-        return base::Error{base::phrase(
-            "Invalid --capture: expected - or a FIFO. Open a saved capture without a connection.")};
+        return base::Error{
+            base::phrase("Invalid live capture: expected - or a FIFO. Open a saved capture without "
+                         "a connection.")};
     }
     auto traffic = std::make_shared<PeerTraffic>();
     try {

@@ -22,9 +22,10 @@ protected:
     }
 
     /// Parses `status` with `text` as m.hcl in the folder. Returns default settings after an error.
+    /// A remote engine makes the result independent of the listeners of this host.
     session::LiveSettings parse(const std::string& text, Texts arguments = {}) {
         write("m.hcl", text);
-        arguments.insert(arguments.end(), {"--agent-config", folder});
+        arguments.insert(arguments.end(), {"--agent-config", folder, "--via", "ssh a"});
         testing::internal::CaptureStderr();
         const auto parsed = parsePollOptions(PollSubcommand::Status, arguments, std::nullopt);
         printed = testing::internal::GetCapturedStderr() + parsed.error;
@@ -32,6 +33,11 @@ protected:
             EXPECT_FALSE(hasPrinted(secret)) << printed;
         }
         return parsed.options ? parsed.options->settings : session::LiveSettings();
+    }
+    Texts parsePeers(const std::string& text) {
+        session::LiveSettings settings = parse(text);
+        std::erase(settings.seeds, settings.agent.address.toString());
+        return settings.seeds;
     }
     bool hasPrinted(const std::string& text) const { return printed.find(text) != printed.npos; }
 
@@ -58,12 +64,16 @@ TEST_F(AgentConfigOption, TakesOnlyGossipAddresses) {
         {R"({"retry_join": ["a", "b:1"]})", {"b:1"}},
         {R"(server = true retry_join = ["provider=aws key=\"hunter2\"", "{{ f "x" }}", "a"])",
          {"a:8301"}},
-        {R"(server = true bind_addr = "10.0.0.1")", {"10.0.0.1:8301"}},
-        {R"(server = true bind_addr = "[::]")", {"[::1]:8301"}},
-        {"server { enabled = true }", {"127.0.0.1:4648"}},
+        {R"(server = true retry_join = ["0123456789abcdef0123456789abcdef-1.elb.example.com"])",
+         {"0123456789abcdef0123456789abcdef-1.elb.example.com:8301"}},
+        {R"({"server": true, "checks": [{"args": ["awk", "{{ $1 ]"]}], "retry_join": ["\u0061"]})",
+         {"a:8301"}},
+        {"memberlist:\n  join_members: [a, 'dns+b:1', dnssrv+c:2, dnssrv+_g._tcp.d]",
+         {"a:7946", "dns+b:1", "c:2", "dnssrv+_g._tcp.d"}},
+        {"# Mimir\nmemberlist:\n  bind_port: 9\n  join_members: a,b", {"a:9", "b:9"}},
     };
     for (const auto& [text, seeds] : cases) {
-        EXPECT_EQ(parse(text).seeds, seeds) << text << "\n" << printed;
+        EXPECT_EQ(parsePeers(text), seeds) << text << "\n" << printed;
         EXPECT_TRUE(hasPrinted(seeds.front())) << printed;
     }
 }
@@ -79,9 +89,9 @@ TEST_F(AgentConfigOption, TakesTheKeyOfEachProduct) {
 TEST_F(AgentConfigOption, MergesAFolderLikeTheAgent) {
     write("z.json", R"({"ports": {"serf_lan": 2}, "retry_join": ["z"]})");
     write("z.json.bak", R"({"retry_join": ["old"]})");
-    EXPECT_EQ(parse(R"(ports { serf_lan = 1 } retry_join = ["m"])").seeds, (Texts{"m:2", "z:2"}));
+    EXPECT_EQ(parsePeers(R"(ports { serf_lan = 1 } retry_join = ["m"])"), (Texts{"m:2", "z:2"}));
     write("z.json", R"({"server": {"server_join": {"retry_join": ["z"]}}})");
-    EXPECT_EQ(parse(R"(server { server_join { retry_join = ["m"] } })").seeds, Texts{"z:4648"});
+    EXPECT_EQ(parsePeers(R"(server { server_join { retry_join = ["m"] } })"), Texts{"z:4648"});
 }
 
 TEST_F(AgentConfigOption, ReportsTheAddressesAboveTheLimit) {
@@ -89,7 +99,7 @@ TEST_F(AgentConfigOption, ReportsTheAddressesAboveTheLimit) {
     for (int i = 0; i < 71; ++i) {
         text += "\"n" + std::to_string(i) + "\",";
     }
-    EXPECT_EQ(parse(text + "]").seeds.size(), 64u);
+    EXPECT_EQ(parsePeers(text + "]").size(), 64u);
     EXPECT_TRUE(hasPrinted("Skipped the join addresses after the first 64.")) << printed;
 }
 
@@ -99,8 +109,27 @@ TEST_F(AgentConfigOption, ExplicitOptionsWin) {
                                     {"b,c:1", "n/::1", "--key", quotedKey});
         EXPECT_EQ(settings.seeds, (Texts{"b:8301", "c:1", "n/[::1]:8301"}));
         EXPECT_EQ(settings.keys, keys);
+        EXPECT_FALSE(settings.agent.suppliesKeys);
         EXPECT_TRUE(hasPrinted(": gossip port 8301.")) << printed;
     }
+}
+
+TEST_F(AgentConfigOption, OnlyAnExplicitSettingAllowsALoneAgent) {
+    EXPECT_EQ(parse("server = true").expectedNodes, 2u);
+    EXPECT_EQ(parse("server = true bootstrap_expect = 3").expectedNodes, 2u);
+    EXPECT_EQ(parse("server = true bootstrap_expect = 1").expectedNodes, 1u);
+    EXPECT_EQ(parse("server { bootstrap_expect = 1 }").expectedNodes, 1u);
+    EXPECT_EQ(parse("common:\n  replication_factor: 1").expectedNodes, 1u);
+    EXPECT_EQ(parse("server = true bootstrap = true", {"--expect=4"}).expectedNodes, 4u);
+}
+
+TEST_F(AgentConfigOption, TakesTheLabelAndTheApplicationOfLoki) {
+    const std::string text = "memberlist:\n  cluster_label: logs-prod";
+    EXPECT_EQ(parse(text).label, "logs-prod");
+    EXPECT_EQ(parse(text).app, "dskit");
+    EXPECT_TRUE(parse(text).agent.suppliesLabel);
+    EXPECT_EQ(parse(text, {"--label=x"}).label, "x");
+    EXPECT_FALSE(parse(text, {"--label=x"}).agent.suppliesLabel);
 }
 
 TEST_F(AgentConfigOption, ReportsInsteadOfGuessing) {
@@ -112,9 +141,16 @@ TEST_F(AgentConfigOption, ReportsInsteadOfGuessing) {
         {R"(server = true bind_addr = "{{ GetPrivateIP }}")", "value of bind_addr"},
         {R"(retry_join = ["a"])", "several products"},
         {"retry_join = [" + quotedKey + "]", "value of retry_join"},
+        {"memberlist:\n  cluster_label: ${LABEL:-hunter2}", "Missing label"},
+        {"memberlist:\n  bind_port: ${PORT}", "unexpanded variable"},
+        {"memberlist:\n  join_members: [hunter2", "invalid YAML in line"},
+        {"a: &a [*a]", "unknown alias"},
+        {"a: " + std::string(500'000, '['), "deeply nested"},
+        {"common:\n  ring:\n    kvstore:\n      store: inmemory", "does not use gossip"},
+        {"global:\n  scrape_interval: 1s", "Invalid agent configuration"},
         {R"(client { servers = ["a"] })", "Nomad clients"},
-        {"ports { serf = 1 serf_lan = 2 }", "one Consul, Nomad or Serf agent"},
-        {"hunter2", "one Consul, Nomad or Serf agent"},
+        {"ports { serf = 1 serf_lan = 2 }", "Invalid agent configuration"},
+        {"hunter2", "Invalid agent configuration"},
         {"retry_join = [\"provider=aws hunter2]", "is missing"},
         {std::string(100'000, '['), "is missing"},
         {std::string(2'000'000, ' '), "larger than"},

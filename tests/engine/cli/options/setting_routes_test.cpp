@@ -29,9 +29,10 @@ TEST(SettingRoute, NodeAppliesOrRejectsEveryRow) {
 }
 
 TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
-    for (const auto& command : {std::pair(PollSubcommand::Status, SettingRoute::Status),
-                                std::pair(PollSubcommand::Members, SettingRoute::Poll),
-                                std::pair(PollSubcommand::Connectivity, SettingRoute::Poll)}) {
+    for (const auto& command :
+         {std::pair(PollSubcommand::Status, SettingRoute::Status),
+          std::pair(PollSubcommand::Members, SettingRoute::Poll),
+          std::pair(PollSubcommand::Connectivity, SettingRoute::Connectivity)}) {
         const auto pass = [&command](const SettingValues& values) {
             options::Arguments arguments = SettingRoutes::toArguments(values, "");
             if (command.first == PollSubcommand::Status) {
@@ -40,6 +41,34 @@ TEST(SettingRoute, PollCommandsApplyOrRejectEveryRow) {
             return takeSettings(parsePollOptions(command.first, arguments, {}));
         };
         EXPECT_EQ(SettingRoutes().findFaults(command.second, pass), "");
+    }
+}
+
+TEST(SettingRoute, ACommandAcceptsOnlyOptionsThatItsSessionReads) {
+    using Use = session::Setting::Use;
+    const SettingRoutes routes;
+    for (const session::Setting& row : session::settingTable()) {
+        if (row.use == Use::Connection) {
+            continue;
+        }
+        const options::Arguments arguments =
+            SettingRoutes::toArguments({{"seeds", {"a"}}, {row.key, routes.findSample(row)}}, "");
+        options::Arguments withPayload = arguments;
+        withPayload.emplace_back("payload");
+        std::vector results{takeSettings(parseSendOptions(withPayload, {}))};
+        for (const PollSubcommand command :
+             {PollSubcommand::Members, PollSubcommand::Status, PollSubcommand::Connectivity}) {
+            results.push_back(takeSettings(parsePollOptions(command, arguments, {})));
+        }
+        // The option --name of doctor is not the local node's name.
+        if (row.key != "name") {
+            results.push_back(
+                takeSettings(parsePollOptions(PollSubcommand::Doctor, arguments, {})));
+        }
+        for (const auto& settings : results) {
+            EXPECT_TRUE(!settings || (row.use == Use::Monitoring && settings->autoStart))
+                << row.key;
+        }
     }
 }
 

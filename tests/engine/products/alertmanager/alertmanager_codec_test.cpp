@@ -95,7 +95,7 @@ TEST_F(SilenceEdit, ChangedMatchersGetANewId) {
     const nlohmann::json edited = edit(R"("value":"b")", R"("value":"c")");
     EXPECT_EQ(edited["matchers"][0]["value"], "c");
     EXPECT_NE(edited["id"], silence["id"]);
-    EXPECT_TRUE(encoded.note.english().ends_with("The original stays in effect."));
+    EXPECT_TRUE(encoded.note.english().ends_with("the original stays in effect."));
 }
 
 TEST_F(SilenceEdit, RefusesWhatAlertmanagerWouldRefuseOrIgnore) {

@@ -81,7 +81,7 @@ TEST(LokiCaptures, RingAndFindingsMatchTheTruth) {
         {"address-reused", {"Instance down: loki-write-2 (2 of 3 ingesters healthy)"}},
         {"stuck-leaving",
          {"Instance stuck in LEAVING: loki-write-1 (1 of 2 ingesters healthy)",
-          "Writes fail: 1 of 2 ingesters are unavailable"}},
+          "Writes fail: 1 of 2 ingesters is unavailable"}},
         {"joining-and-wrong-ring-address", {"Unexpected ring address: loki-1"}},
     };
     for (const auto& [name, titles] : expected) {

@@ -76,6 +76,28 @@ TEST(RingRules, DistinguishesStoppedHeartbeatFromSlowClock) {
     EXPECT_EQ(slow.findings().size() + slow.resolvedFindings().size(), 1u) << slow.dump();
 }
 
+TEST(RingRules, TheConfiguredReplicationFactorDecidesWhetherWritesFail) {
+    const auto findOutage = [](std::uint16_t factor, bool isThirdStopped) {
+        test::AnalyzerFixture scenario;
+        scenario.feed(diagnosis::ConfiguredAgent{.replicationFactor = factor,
+                                                 .replicationSetting = "common.rf"});
+        pollRing(scenario, 4, [&](auto& ring, auto now) {
+            ring.instance("c", "10.0.0.3:9095", kRingActive, "", isThirdStopped ? kRingStart : now);
+        });
+        const std::string outage = scenario.text(test::findCause("ring-unavailable"));
+        EXPECT_TRUE(outage.empty() || scenario.dump().find("common.rf") != std::string::npos);
+        return outage;
+    };
+    const std::string oneFailed = "Writes fail: 1 of 3 ingesters is unavailable";
+    EXPECT_EQ(findOutage(0, true), "");
+    EXPECT_EQ(findOutage(3, true), "");
+    EXPECT_EQ(findOutage(1, true), oneFailed);
+    EXPECT_EQ(findOutage(2, true), oneFailed);
+    EXPECT_EQ(findOutage(5, true), oneFailed);
+    EXPECT_EQ(findOutage(5, false), "");
+    EXPECT_EQ(findOutage(7, false), "Writes fail: the ring has 3 of the 4 required ingesters");
+}
+
 TEST(RingRules, IgnoresDisabledAndSlowHeartbeats) {
     for (const std::uint64_t period : {300u, 1'000'000u}) {
         test::AnalyzerFixture scenario;

@@ -77,6 +77,21 @@ private Q_SLOTS:
         QCOMPARE(edit("seedsEdit").text(), "a:8301");
     }
 
+    void keepsTheAgentUntilTheAddressIsEdited() {
+        const QString path = m_directory.filePath("loki.yaml");
+        QCOMPARE(writeFile(path,
+                           "memberlist:\n  bind_addr: [192.0.2.3]\n  cluster_label: logs\n"
+                           "  join_members: [a]\ncommon:\n  replication_factor: 2\n"),
+                 "");
+        m_dialog->findChild<ConnectionForm*>()->loadAgentConfig(path);
+        QCOMPARE(m_dialog->settings().seeds,
+                 (std::vector<std::string>{"a:7946", "192.0.2.3:7946"}));
+        QCOMPARE(m_dialog->settings().label, "logs");
+        QCOMPARE(m_dialog->settings().agent.replicationFactor, 2);
+        QTest::keyClicks(&edit("seedsEdit"), "0");
+        QCOMPARE(m_dialog->settings().agent.replicationFactor, 0);
+    }
+
     void readsTheExpectedNodeCount() {
         edit("expectEdit").setText("-1");
         QVERIFY(m_dialog->validationError().startsWith("Invalid Expected nodes"));

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "engine/diagnosis/check.h"
+#include "engine/diagnosis/configured_agent.h"
+#include "engine/diagnosis/state/reachability_tracker.h"
+#include "engine/diagnosis/state/view_matrix.h"
+
+namespace swimscope::diagnosis {
+
+/// Relates the configured agent to the nodes. The agent is the node that responds at its address.
+struct AgentTracker {
+    void handleView(const poller::MemberView& view);
+    void handleFetchFailure(const poller::FetchFailed& failed);
+
+    /// Returns true if `address` is the agent's, or is the address that the member lists would show
+    /// for an agent that is polled on loopback.
+    bool isAgentAddress(const base::Endpoint& address, const ReachabilityTracker& reach) const;
+    /// Returns true if the last poll of the agent's address was refused.
+    bool isRefused() const { return failure && failure->error == poller::FetchError::Refused; }
+    /// Returns nullopt if the session is not about an agent.
+    std::optional<Check> check(const ViewMatrix& matrix) const;
+
+    ConfiguredAgent config;
+    /// The observerKey() of the last response from the agent's address. Empty before the first one.
+    std::string node;
+    /// The last failed poll of that address, unless the agent has responded since.
+    std::optional<poller::FetchFailed> failure;
+};
+
+}  // namespace swimscope::diagnosis

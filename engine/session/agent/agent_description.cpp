@@ -1,0 +1,523 @@
+#include "engine/session/agent/agent_description.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <string_view>
+
+#include "engine/base/key_parser.h"
+#include "engine/base/redactor.h"
+#include "engine/base/seed.h"
+#include "engine/base/text_file.h"
+#include "engine/platform/listeners.h"
+#include "engine/platform/network.h"
+#include "engine/session/agent/agent_schema.h"
+#include "engine/session/agent/config_entries.h"
+#include "engine/session/key_sources.h"
+
+namespace swimscope::session {
+
+namespace {
+
+constexpr std::size_t kMaxAgentConfigBytes = std::size_t{1} << 20;
+constexpr std::size_t kMaxAgentSeeds = 64;
+
+bool isTemplate(std::string_view text) {
+    return text.find_first_of("{}$<>") != text.npos;
+}
+
+/// Returns false for a template, a cloud auto-join entry and a misplaced key.
+bool isLiteralAddress(const std::string& text) {
+    const bool isPlain = text.find_first_of("=(),; ") == text.npos && base::printable(text) == text;
+    return isPlain && !isTemplate(text) && !base::hasKeyAsHost(text);
+}
+
+/// Removes the prefix from "dnssrv+SERVICE:PORT". Only Kubernetes has SRV records for a name
+/// without an underscore, and they lead to the pods that the name's A records list.
+std::string removeServiceLookup(const std::string& address) {
+    const std::string name = address.substr(address.find('+') + 1);
+    return address.starts_with("dnssrv") && !name.starts_with('_') ? name : address;
+}
+
+class AgentConfigReader {
+public:
+    explicit AgentConfigReader(const AgentHost& host) : m_host(host) {}
+
+    base::Status merge(const std::string& text) {
+        auto parsed = parseConfigFile(text);
+        if (!parsed) {
+            return base::Error{parsed.error()};
+        }
+        m_isYaml = parsed->isYaml;
+        Values file;
+        for (base::ConfigEntry& entry : parsed->entries) {
+            file[entry.path].push_back(std::move(entry.value));
+        }
+        for (const auto& [name, values] : file) {
+            // A later file extends a join list, except in Nomad's server_join block.
+            const bool isExtended =
+                name.ends_with("_join") && name.find("server_join.") == name.npos;
+            std::vector<std::string>& merged = m_values[name];
+            if (!isExtended) {
+                merged.clear();
+            }
+            merged.insert(merged.end(), values.begin(), values.end());
+        }
+        // The root and words without an assignment have no name.
+        m_values.erase("");
+        return {};
+    }
+
+    base::Result<AgentDescription> read() {
+        const std::vector<AgentSchema> schemas = findSchemas();
+        if (schemas.empty()) {
+            return base::Error{
+                base::phrase("Invalid agent configuration: expected the settings of one Consul, "
+                             "Nomad, Serf, Loki, Mimir or Tempo agent")};
+        }
+        // If several products remain, the configuration has only the settings that they share.
+        const AgentSchema& schema = schemas.front();
+        m_result.app = schema.app;
+        m_result.agent.name = findLiteral(schema.name).value_or("");
+        readKeys(schema);
+        m_result.label = findLiteral(schema.label);
+        m_result.agent.suppliesKeys = !schema.key.empty();
+        m_result.agent.suppliesLabel = !schema.label.empty();
+        if (schemas.size() == 1) {
+            readPort(schema);
+        } else {
+            addNote(base::phrase(
+                "The gossip port is unknown, because the settings match several products."));
+        }
+        m_result.agent.httpPort =
+            base::parsePort(findValue(schema.httpPort).value_or("")).value_or(0);
+        readPeers(schema);
+        readSize(schema);
+        if (const auto reason = explainMissingGossip(schema)) {
+            m_result.agent.location = Location::NotGossiping;
+            addNote(*reason);
+        } else {
+            locateAgent(schema);
+        }
+        return m_result;
+    }
+
+private:
+    using Values = std::map<std::string, std::vector<std::string>>;
+    using Location = diagnosis::ConfiguredAgent::Location;
+
+    /// Returns the schemas that have every known setting, or none if no setting is known.
+    std::vector<AgentSchema> findSchemas() const {
+        std::vector<AgentSchema> all(listAgentSchemas().begin(), listAgentSchemas().end());
+        std::erase_if(all, [this](const AgentSchema& each) { return each.isYaml != m_isYaml; });
+        std::vector<AgentSchema> schemas = all;
+        bool hasKnownSetting = false;
+        for (const auto& value : m_values) {
+            const auto lacksSetting = [&value](const AgentSchema& schema) {
+                return !schema.hasSetting(value.first);
+            };
+            if (!std::ranges::all_of(all, lacksSetting)) {
+                hasKnownSetting = true;
+                std::erase_if(schemas, lacksSetting);
+            }
+        }
+        return hasKnownSetting ? schemas : std::vector<AgentSchema>();
+    }
+
+    std::vector<std::string> listValues(const std::string& name) const {
+        const auto found = m_values.find(name);
+        return found == m_values.end() ? std::vector<std::string>() : found->second;
+    }
+
+    /// Returns the first of `names` that is present, or an empty string.
+    std::string selectSetting(const AgentSchema::Names& names) const {
+        for (const std::string& name : names) {
+            if (const auto values = listValues(name); !values.empty() && !values.front().empty()) {
+                return name;
+            }
+        }
+        return {};
+    }
+
+    /// Returns an empty string for an absent setting. Adds a note and returns nullopt if one file
+    /// has different values, as the branches of a template do.
+    std::optional<std::string> findValue(const std::string& name) {
+        const std::vector<std::string> values = listValues(name);
+        if (values.empty()) {
+            return std::string();
+        }
+        if (std::ranges::count(values, values.front()) != std::ssize(values)) {
+            addNote(base::phrase("Skipped {0}, which has several values.", name));
+            return std::nullopt;
+        }
+        return values.front();
+    }
+
+    /// Like findValue(), and also for a value with a template or a variable.
+    std::optional<std::string> findLiteral(const std::string& name) {
+        std::optional<std::string> value = findValue(name);
+        if (value && isTemplate(*value)) {
+            skipValue(name, *value);
+            return std::nullopt;
+        }
+        return value;
+    }
+
+    void addNote(const base::Phrase& note) {
+        if (std::ranges::count(m_result.notes, note) == 0) {
+            m_result.notes.push_back(note);
+        }
+    }
+
+    void skipValue(const std::string& name, const std::string& value) {
+        addNote(
+            isTemplate(value)
+                ? base::phrase(
+                      "Skipped a value of {0} that has a template or an unexpanded variable.", name)
+                : base::phrase("Skipped an invalid value of {0}.", name));
+    }
+
+    /// Like the agent, prefers the keyring file, which a key rotation updates.
+    void readKeys(const AgentSchema& schema) {
+        const bool isKeyringNamed =
+            schema.keyringSuffix.empty() && m_values.contains(schema.keyring);
+        const auto text = findValue(schema.key);
+        m_result.isEncrypted = text != "" || isKeyringNamed;
+        readKeyring(schema);
+        if (!m_result.keys.empty() || !text || text->empty()) {
+            return;
+        }
+        base::Bytes key;
+        if (base::fromBase64(*text, key) && base::isValidKeyLength(key.size())) {
+            m_result.keys = {key};
+        } else {
+            skipValue(schema.key, *text);
+        }
+    }
+
+    void readKeyring(const AgentSchema& schema) {
+        const std::string prefix = findLiteral(schema.keyring).value_or("");
+        if (prefix.empty() || findValue("disable_keyring_file") == "true") {
+            return;
+        }
+        const std::string path = prefix + schema.keyringSuffix;
+        std::error_code ignored;
+        const bool isAbsent = !m_host.isLocal || std::filesystem::status(path, ignored).type() ==
+                                                     std::filesystem::file_type::not_found;
+        if (isAbsent && !m_result.isEncrypted) {
+            return;
+        }
+        if (!isAbsent) {
+            if (auto keys = rereadKeyFile(path); keys && !keys->empty()) {
+                m_result.keys = *std::move(keys);
+                m_result.keyFile = path;
+                m_result.isEncrypted = true;
+                return;
+            }
+        }
+        addNote(base::phrase(
+            "Cannot read the agent's keyring file (see {0}), which takes precedence over {1}.",
+            schema.keyring, schema.key));
+    }
+
+    void readPort(const AgentSchema& schema) {
+        const auto text = findValue(schema.port);
+        if (!text) {
+            return;
+        }
+        const bool isAddress = std::ranges::count(schema.binds, schema.port) > 0;
+        const std::string_view number =
+            isAddress ? base::splitHostPort(*text).port.value_or("") : std::string_view(*text);
+        if (number.empty() && isLiteralAddress(*text)) {
+            m_result.port = schema.defaultPort;
+        } else if (const auto port = base::parsePort(number); port && *port != 0) {
+            m_result.port = port;
+        } else {
+            skipValue(schema.port, *text);
+        }
+    }
+
+    void readPeers(const AgentSchema& schema) {
+        for (const std::string& name : schema.joins) {
+            for (const std::string& value : listValues(name)) {
+                // Mimir also accepts one string with commas.
+                const bool isList = schema.isYaml && !isTemplate(value);
+                const std::vector<std::string> whole{value};
+                for (const std::string& address : isList ? base::splitAddresses(whole) : whole) {
+                    addPeer(name, removeServiceLookup(address));
+                }
+            }
+        }
+        if (m_values.contains("retry_join_wan") || m_values.contains("start_join_wan")) {
+            addNote(
+                base::phrase("Skipped the WAN addresses, which belong to a separate gossip pool."));
+        }
+    }
+
+    void addPeer(const std::string& name, const std::string& address) {
+        if (address.find("provider=") != address.npos) {
+            addNote(base::phrase("Skipped a cloud auto-join entry of {0}.", name));
+            return;
+        }
+        // memberlist completes a join address with the port of the joining agent.
+        const auto seed = base::parseSeed(address, m_result.port.value_or(0));
+        if (!seed || !isLiteralAddress(address)) {
+            skipValue(name, address);
+        } else if (m_result.peers.size() == kMaxAgentSeeds) {
+            addNote(
+                base::phrase("Skipped the join addresses after the first {0}.", kMaxAgentSeeds));
+        } else if (seed->port != 0) {
+            const std::string complete = m_result.addPort({address}).front();
+            if (std::ranges::count(m_result.peers, complete) == 0) {
+                m_result.peers.push_back(complete);
+            }
+        }
+    }
+
+    void readSize(const AgentSchema& schema) {
+        const std::string setting = selectSetting(schema.replicationFactors);
+        if (const auto text = findLiteral(setting); text && !text->empty()) {
+            m_result.agent.replicationFactor = base::parsePort(*text).value_or(0);
+            m_result.agent.replicationSetting = setting;
+            if (m_result.agent.replicationFactor == 0) {
+                skipValue(setting, *text);
+            }
+        }
+        const auto allowsOneNode = [this](const std::string& name) {
+            const auto value = findLiteral(name);
+            return value == "1" || value == "true";
+        };
+        if (m_result.agent.replicationFactor == 1 ||
+            std::ranges::any_of(schema.aloneSettings, allowsOneNode)) {
+            m_result.expectedNodes = 1;
+        }
+    }
+
+    /// Returns the reason if the agent opens no gossip port.
+    std::optional<base::Phrase> explainMissingGossip(const AgentSchema& schema) {
+        if (m_values.contains("client.") && findValue("server.enabled") != "true") {
+            return base::phrase("Nomad clients do not gossip. Use the configuration of a server.");
+        }
+        const std::string setting = selectSetting(schema.ringStores);
+        const std::string store = findLiteral(setting).value_or("");
+        const std::vector<std::string> gossipingStores{"", "memberlist", "multi"};
+        if (std::ranges::count(gossipingStores, store) > 0) {
+            return std::nullopt;
+        }
+        const base::Phrase reason = base::phrase(
+            "The ingester ring does not use gossip, because {0} is not memberlist.", setting);
+        const auto selectsMemberlist = [](const auto& entry) {
+            return entry.first.ends_with("kvstore.store") && entry.second.front() == "memberlist";
+        };
+        if (selectSetting(schema.joins).empty() &&
+            std::ranges::none_of(m_values, selectsMemberlist)) {
+            return reason;
+        }
+        addNote(reason);
+        return std::nullopt;
+    }
+
+    /// Returns the IP address in a setting, with the gossip port unless it has its own. The address
+    /// is empty if the setting is absent. Returns nullopt for a template or a host name.
+    std::optional<base::Endpoint> readAddress(const AgentSchema::Names& names) {
+        const std::string setting = selectSetting(names);
+        if (setting.empty()) {
+            return base::Endpoint{};
+        }
+        // dskit can listen on several addresses.
+        const std::string text = listValues(setting).front();
+        if (const auto address = base::parseIpPort(text, {{}, *m_result.port})) {
+            return *address;
+        }
+        if (isTemplate(text)) {
+            skipValue(setting, text);
+        }
+        return std::nullopt;
+    }
+
+    void locateAgent(const AgentSchema& schema) {
+        diagnosis::ConfiguredAgent& agent = m_result.agent;
+        agent.location = Location::Unknown;
+        if (!m_result.port) {
+            return;
+        }
+        const auto isSpecific = [](const std::optional<base::Endpoint>& address) {
+            return address && !address->ip.empty() && !address->ip.isUnspecified();
+        };
+        const auto bind = readAddress(schema.binds);
+        const auto advertise = readAddress(schema.advertises);
+        const auto listener = m_host.isLocal ? m_host.findListener(*m_result.port) : std::nullopt;
+        if (isSpecific(bind)) {
+            agent.address = *bind;
+        } else if (isSpecific(advertise)) {
+            agent.address = *advertise;
+        } else if (listener) {
+            agent.address = *listener;
+        } else if (bind && !m_values.contains("interface")) {
+            // The agent would listen on every interface, unless Serf is limited to one.
+            const char* loopback = bind->ip.isV6() ? "::1" : "127.0.0.1";
+            agent.address = {*base::IpAddress::parse(loopback), *m_result.port};
+        } else {
+            if (m_host.isLocal) {
+                addNote(base::phrase("Found no listener on port {0} of this host.",
+                                     std::to_string(*m_result.port)));
+            }
+            return;
+        }
+        agent.location = Location::Known;
+        const base::IpAddress& ip = agent.address.ip;
+        const bool isElsewhere = !ip.isLoopback() && std::ranges::count(m_host.addresses, ip) == 0;
+        if (m_host.isLocal && isElsewhere) {
+            addNote(
+                base::phrase("This host does not have the agent's address {0}.", ip.toString()));
+        }
+        m_result.isRunningHere = listener && !(isElsewhere && isSpecific(bind));
+        // An agent that advertises a wrong address responds only at its listener.
+        if (m_result.isRunningHere && isElsewhere) {
+            m_result.otherListener = *listener;
+        }
+    }
+
+    const AgentHost& m_host;
+    Values m_values;
+    bool m_isYaml = false;
+    AgentDescription m_result;
+};
+
+base::Result<std::vector<std::string>> listAgentFiles(const std::string& path) {
+    std::error_code error;
+    if (!std::filesystem::is_directory(path, error)) {
+        return std::vector<std::string>{path};
+    }
+    std::vector<std::string> files;
+    for (std::filesystem::directory_iterator entry(path, error), end; !error && entry != end;
+         entry.increment(error)) {
+        const std::filesystem::path extension = entry->path().extension();
+        const bool isEditorLock = entry->path().filename().string().starts_with(".#");
+        const bool hasExtension = extension == ".hcl" || extension == ".json";
+        std::error_code ignored;
+        if (hasExtension && !isEditorLock && !entry->is_directory(ignored)) {
+            files.push_back(entry->path().string());
+        }
+    }
+    if (error) {
+        return base::Error{base::phrase("Cannot read {0}: {1}", path, error.message())};
+    }
+    if (files.empty()) {
+        return base::Error{base::phrase(
+            "{0} contains no .hcl or .json file. For Loki, Mimir or Tempo, give the YAML file.",
+            path)};
+    }
+    std::ranges::sort(files);
+    return files;
+}
+
+}  // namespace
+
+AgentHost describeThisHost() {
+    AgentHost host{.isLocal = true};
+    for (const platform::InterfaceEntry& entry : platform::listInterfaces()) {
+        host.addresses.push_back(*base::IpAddress::fromBytes(entry.address.bytes));
+    }
+    host.findListener = [](std::uint16_t port) -> std::optional<base::Endpoint> {
+        const auto address = base::parseIpPort(platform::findTcpListener(port).value_or(""), {});
+        return address && !address->ip.empty() ? std::optional(*address) : std::nullopt;
+    };
+    return host;
+}
+
+std::vector<std::string> AgentDescription::listSeeds() const {
+    std::vector<std::string> seeds = peers;
+    for (const base::Endpoint& address : {agent.address, otherListener}) {
+        if (!address.ip.empty() && std::ranges::count(seeds, address.toString()) == 0) {
+            seeds.push_back(address.toString());
+        }
+    }
+    return seeds;
+}
+
+std::vector<std::string> AgentDescription::addPort(
+    const std::vector<std::string>& addresses) const {
+    std::vector<std::string> completed = base::splitAddresses(addresses);
+    for (std::string& address : completed) {
+        const auto seed = base::parseSeed(address, 0);
+        // An SRV record has its own port.
+        const bool lacksPort = seed && seed->port == 0 && !seed->host.starts_with('_');
+        if (!port || !lacksPort) {
+            continue;
+        }
+        if (seed->host.find(':') != std::string::npos && !address.ends_with(']')) {
+            address.insert(address.rfind(seed->host), 1, '[').push_back(']');
+        }
+        address.append(":").append(std::to_string(*port));
+    }
+    return completed;
+}
+
+std::vector<base::Phrase> AgentDescription::describe() const {
+    std::vector<base::Phrase> values;
+    if (agent.location == diagnosis::ConfiguredAgent::Location::Known) {
+        values.push_back(base::phrase("the agent at {0}", agent.address.toString()));
+    } else if (port) {
+        values.push_back(base::phrase("gossip port {0}", std::to_string(*port)));
+    }
+    if (!keys.empty()) {
+        values.push_back(keyFile.empty() ? base::phrase("the gossip key")
+                                         : base::phrase("the keys in the keyring file"));
+    }
+    if (label && !label->empty()) {
+        values.push_back(base::phrase("the label"));
+    }
+    if (agent.replicationFactor > 0) {
+        values.push_back(
+            base::phrase("replication factor {0}", std::to_string(agent.replicationFactor)));
+    }
+    if (!peers.empty()) {
+        values.push_back(base::plural(peers.size(), "the join address {0}",
+                                      "the join addresses {0}", base::formatList(peers)));
+    }
+    std::vector<base::Phrase> lines;
+    if (!values.empty()) {
+        lines.push_back(base::phrase("From the agent configuration: {0}.",
+                                     base::formatList(std::move(values))));
+    }
+    lines.insert(lines.end(), notes.begin(), notes.end());
+    return lines;
+}
+
+base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& files,
+                                                const AgentHost& host) {
+    AgentConfigReader reader(host);
+    for (const std::string& text : files) {
+        if (const base::Status status = reader.merge(text); !status) {
+            return base::Error{status.error()};
+        }
+    }
+    return reader.read();
+}
+
+base::Result<AgentDescription> readAgentConfig(const std::string& path, const AgentHost& host) {
+    const auto files = listAgentFiles(path);
+    if (!files) {
+        return base::Error{files.error()};
+    }
+    AgentConfigReader reader(host);
+    std::size_t size = 0;
+    for (const std::string& file : *files) {
+        const auto text = base::readFile(file, kMaxAgentConfigBytes);
+        if (!text) {
+            return base::Error{text.error()};
+        }
+        size += text->size();
+        if (size > kMaxAgentConfigBytes) {
+            return base::Error{
+                base::phrase("{0} is larger than {1} bytes", path, kMaxAgentConfigBytes)};
+        }
+        if (const base::Status status = reader.merge(*text); !status) {
+            return base::Error{base::phrase("Cannot read {0}: {1}", file, status.error().phrase())};
+        }
+    }
+    return reader.read();
+}
+
+}  // namespace swimscope::session

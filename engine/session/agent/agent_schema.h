@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace swimscope::session {
+
+/// The names of a product's settings, as in base::ConfigEntry::path. A name is empty if the product
+/// has no such setting. In a list of names, the first setting that is present applies.
+struct AgentSchema {
+    using Names = std::vector<std::string>;
+
+    /// The products that use YAML share one schema.
+    bool isYaml = false;
+    /// See AgentDescription::app.
+    std::string app{};
+    std::string name{};
+    std::uint16_t defaultPort = 0;
+    /// A port number, or one of `binds`, which may have a port.
+    std::string port{};
+    Names binds{};
+    Names advertises{};
+    /// All of these lists apply.
+    Names joins{};
+    std::string key{};
+    /// The path of the keyring file, to which `keyringSuffix` is appended.
+    std::string keyring{};
+    std::string keyringSuffix{};
+    std::string label{};
+    std::string httpPort{};
+    /// The agent can run alone if one of these settings is 1 or true.
+    Names aloneSettings{};
+    Names replicationFactors{};
+    /// The key-value store of the ingester ring.
+    Names ringStores{};
+    /// Further settings that identify the product. A name that another product also accepts must be
+    /// in both schemas.
+    Names markers{};
+
+    bool hasSetting(const std::string& setting) const;
+};
+
+/// Returns the schemas of Consul, Nomad, Serf and dskit. Thread-safe.
+std::span<const AgentSchema> listAgentSchemas();
+
+}  // namespace swimscope::session

@@ -1,0 +1,85 @@
+#include <gtest/gtest.h>
+
+#include "tests/support/analyzer_fixture.h"
+
+namespace swimscope::diagnosis {
+namespace {
+
+/// A session about the agent c, whose peers are a and b.
+class AgentRules : public testing::Test {
+protected:
+    void SetUp() override {
+        scenario.feed(ConfiguredAgent{ConfiguredAgent::Location::Known, address, "c"});
+    }
+
+    /// Polls groups of nodes that list only each other, for two minutes.
+    void poll(const std::vector<std::vector<std::string>>& groups,
+              std::optional<poller::FetchError> error = {},
+              const test::AnalyzerFixture::ViewEditor& change = nullptr) {
+        for (int round = 0; round < 24; ++round) {
+            for (const std::vector<std::string>& group : groups) {
+                scenario.pollAll(group, change);
+            }
+            if (error) {
+                scenario.feed(poller::FetchFailed{address, "", base::verbatim("failed"), *error});
+            }
+            scenario.pollRound({}).status();
+            scenario.wait(std::chrono::seconds(5));
+        }
+    }
+    std::string headline() { return scenario.status().headline.text.english(); }
+    std::string checkText() { return scenario.status().checks.at(0).text.english(); }
+
+    const base::Endpoint address = test::addressForName("c");
+    test::AnalyzerFixture scenario;
+};
+
+TEST_F(AgentRules, AnAgentOutsideTheClusterIsOneWarningUntilItJoins) {
+    poll({{"a", "b"}, {"c"}});
+    EXPECT_EQ(headline(), "Agent not in its peers' cluster: c");
+    EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    poll({{"a", "b", "c"}});
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << headline();
+    EXPECT_EQ(checkText(),
+              "Agent: c at " + address.toString() + " is alive in 2 of 2 other member lists");
+}
+
+TEST_F(AgentRules, TheAgentAndOnePeerThatNeverJoinedAreReportedAlike) {
+    poll({{"d"}, {"c"}});
+    EXPECT_EQ(headline(), "Agent not in its peers' cluster: c");
+}
+
+TEST_F(AgentRules, NothingListensOnlyAfterARefusal) {
+    poll({{"a", "b"}}, poller::FetchError::TimedOut);
+    EXPECT_EQ(scenario.text(CauseCode::NothingListens), "");
+    EXPECT_NE(scenario.status().headline.health, Health::Healthy);
+    EXPECT_TRUE(checkText().starts_with("Agent not checked")) << checkText();
+    poll({{"a", "b"}}, poller::FetchError::Refused);
+    EXPECT_EQ(headline(), "Agent not listening: connection refused at " + address.toString());
+    poll({{"a", "b", "c"}});
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST_F(AgentRules, AStoppedAgentIsOneFindingWhetherItLeftOrFailed) {
+    poll({{"a", "b"}}, poller::FetchError::Refused, [](auto& view) { view.dead("c"); });
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::Dead);
+    poll({{"a", "b", "c"}});
+    poll({{"a", "b"}}, poller::FetchError::Refused, [](auto& view) { view.left("c"); });
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.findings()[0].cause, CauseCode::NothingListens);
+}
+
+TEST_F(AgentRules, AnAgentThatWasNotExaminedIsNeverHealthy) {
+    using enum ConfiguredAgent::Location;
+    for (const ConfiguredAgent& agent : {ConfiguredAgent{Unknown}, ConfiguredAgent{NotGossiping},
+                                         ConfiguredAgent{Known, address, "other"}}) {
+        scenario.feed(agent);
+        poll({{"a", "b", "c"}});
+        EXPECT_EQ(headline(),
+                  "Incomplete: 3 nodes alive, but the configured agent was not checked");
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::diagnosis
