@@ -7750,8 +7750,8 @@
         <message numerus="yes">
             <source>Writes fail: {0} of {1} ingesters are unavailable</source>
             <translation>
-            <numerusform>写入失败：{1} 个 ingester 中有 {0} 个不可用</numerusform>
-        </translation>
+                <numerusform>写入失败：{1} 个 ingester 中有 {0} 个不可用</numerusform>
+            </translation>
         </message>
         <message>
             <source>Unavailable</source>
@@ -9112,10 +9112,6 @@
             <translation>请检查 {0} 上的进程，该进程接受连接，但不发送数据。</translation>
         </message>
         <message>
-            <source>Restore {0} with the same address and data directory. If that is impossible, follow {1}&apos;s outage recovery with peers.json.</source>
-            <translation>请恢复 {0}，并保持地址和数据目录不变。如果无法做到，请按照 {1} 的故障恢复流程使用 peers.json。</translation>
-        </message>
-        <message>
             <source>Quorum not confirmed in {0}: the HTTP API reports no leader</source>
             <translation>无法确认 {0} 达到法定人数：HTTP API 报告没有 leader</translation>
         </message>
@@ -9526,8 +9522,8 @@
         <message numerus="yes">
             <source>Writes survive {0} unhealthy ingesters or zones</source>
             <translation>
-            <numerusform>写入可以容忍 {0} 个不健康的 ingester 或可用区</numerusform>
-        </translation>
+                <numerusform>写入可以容忍 {0} 个不健康的 ingester 或可用区</numerusform>
+            </translation>
         </message>
         <message>
             <source>Invalid agent configuration: expected the settings of one Consul, Nomad, Serf, Loki, Mimir or Tempo agent</source>
@@ -9544,10 +9540,6 @@
         <message>
             <source>Cannot read the agent&apos;s keyring file (see {0}), which takes precedence over {1}.</source>
             <translation>无法读取 agent 的密钥环文件（见 {0}），该文件优先于 {1}。</translation>
-        </message>
-        <message>
-            <source>The ingester ring does not use gossip, because {0} is not memberlist.</source>
-            <translation>{0} 不是 memberlist，因此 ingester 环不使用 gossip。</translation>
         </message>
         <message>
             <source>Found no listener on port {0} of this host.</source>
@@ -9580,8 +9572,8 @@
         <message numerus="yes">
             <source>the join addresses {0}</source>
             <translation>
-            <numerusform>加入地址 {0}</numerusform>
-        </translation>
+                <numerusform>加入地址 {0}</numerusform>
+            </translation>
         </message>
         <message>
             <source>invalid YAML in line {0}: {1}</source>
@@ -9610,6 +9602,14 @@
         <message>
             <source>Invalid live capture: expected - or a FIFO. Open a saved capture without a connection.</source>
             <translation>实时抓包无效：应为 - 或 FIFO。已保存的抓包文件请直接打开，不要同时建立连接。</translation>
+        </message>
+        <message>
+            <source>Check {0}, and restart a stopped server with its address and data directory. Only if servers are lost permanently, follow {1}&apos;s outage recovery with peers.json.</source>
+            <translation>请检查 {0}，并用原来的地址和数据目录重启已停止的服务器。只有服务器永久丢失时，才按照 {1} 的故障恢复流程使用 peers.json。</translation>
+        </message>
+        <message>
+            <source>According to {0}, the ingester ring does not use gossip.</source>
+            <translation>根据 {0}，ingester 环不使用 gossip。</translation>
         </message>
     </context>
     <context>

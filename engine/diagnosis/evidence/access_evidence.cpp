@@ -99,14 +99,14 @@ void addUdpFacts(const Observations& observed, Evidence& evidence) {
     evidence.cluster.add(Fact::UdpUnavailable, isLocalPortBlocked || worksOnlyOverTcp);
 }
 
-/// Returns true if the only response comes through a loopback port of this host from a node with a
-/// routable address, and no advertised address has ever responded.
+/// Returns true if the only response comes through a loopback port of this host from a node with
+/// the address of another host, and no advertised address has ever responded.
 bool isBehindPortForward(const ClusterSnapshot& snapshot) {
     if (snapshot.responderCount() != 1 || !snapshot.view(0).address.ip.isLoopback()) {
         return false;
     }
     const MemberStatus* sender = findStatus(snapshot, snapshot.responderName(0));
-    return sender && !sender->address().ip.isLoopback() &&
+    return sender && !snapshot.reachability().isOnThisHost(sender->address()) &&
            std::ranges::none_of(snapshot.reachability().all(), [](const auto& entry) {
                return entry.second.respondsAsAdvertised();
            });

@@ -54,8 +54,8 @@ bool isRecoveringSite(const RuleContext& context, const Site& site) {
 Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
     if (const std::vector<std::string> silent = listSilentServers(site); !silent.empty()) {
         return phrase(
-            "Restore {0} with the same address and data directory. If that "
-            "is impossible, follow {1}'s outage recovery with peers.json.",
+            "Check {0}, and restart a stopped server with its address and data directory. Only if "
+            "servers are lost permanently, follow {1}'s outage recovery with peers.json.",
             formatList(silent, kMaxRaftPeers), site.traits().name);
     }
     const Phrase servers = formatList(site.responding);

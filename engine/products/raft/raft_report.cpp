@@ -30,7 +30,7 @@ public:
             return true;
         }
         if (!result.isFromUrl() && !result.isFromLoopback) {
-            return m_liveApis.contains(result.agent);
+            return m_liveApis.contains(result.agent.ip);
         }
         return std::ranges::any_of(result.peers,
                                    [this](const auto& peer) { return m_names.contains(peer); });
@@ -44,14 +44,15 @@ public:
 
     /// Returns the server that has answered. Empty for a client and for the user's URL.
     std::string findSender(const RaftQueried& result) const {
-        return m_liveApis.count(result.agent) == 1 ? m_liveApis.find(result.agent)->second : "";
+        return m_liveApis.count(result.agent.ip) == 1 ? m_liveApis.find(result.agent.ip)->second
+                                                      : "";
     }
 
 private:
     void add(const MemberStatus& server, const ServerTraits& traits, bool isResponding) {
         const base::IpAddress ip = server.address().ip.unmapped();
         if (isResponding) {
-            m_liveApis.emplace(base::Endpoint{ip, traits.httpPort}, server.name());
+            m_liveApis.emplace(ip, server.name());
         }
         app_protocols::Tags tags = app_protocols::decodeTagMap(server.identity()->meta());
         const auto port = base::parsePort(tags[std::string(traits.rpcPortTag)]);
@@ -65,9 +66,9 @@ private:
         }
     }
 
-    /// Node names by Raft address, and by the address of the HTTP API.
+    /// Node names by Raft address, and by the IP address of the HTTP API, whose port can vary.
     std::map<std::string, std::string> m_names;
-    std::multimap<base::Endpoint, std::string> m_liveApis;
+    std::multimap<base::IpAddress, std::string> m_liveApis;
 };
 
 bool isSilentRaftPeer(const ClusterSnapshot& snapshot, const Site& site, const std::string& peer) {

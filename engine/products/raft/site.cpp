@@ -321,7 +321,7 @@ std::vector<Site> mergeSites(std::vector<Site> parts) {
 }  // namespace
 
 Phrase formatServerCount(std::size_t responding, std::size_t total, std::size_t expect) {
-    if (total == expect) {
+    if (total == expect && total > 0) {
         return phrase("Servers responding: {0} of {1} expected", responding, total);
     }
     return phrase("Servers responding: {0} of {1} known", responding, total);

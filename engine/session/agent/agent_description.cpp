@@ -304,12 +304,15 @@ private:
         if (std::ranges::count(gossipingStores, store) > 0) {
             return std::nullopt;
         }
-        const base::Phrase reason = base::phrase(
-            "The ingester ring does not use gossip, because {0} is not memberlist.", setting);
+        const base::Phrase reason =
+            base::phrase("According to {0}, the ingester ring does not use gossip.", setting);
         const auto selectsMemberlist = [](const auto& entry) {
             return entry.first.ends_with("kvstore.store") && entry.second.front() == "memberlist";
         };
-        if (selectSetting(schema.joins).empty() &&
+        // The command line can select memberlist too.
+        const bool hasListener =
+            m_host.isLocal && m_result.port && m_host.findListener(*m_result.port);
+        if (!hasListener && selectSetting(schema.joins).empty() &&
             std::ranges::none_of(m_values, selectsMemberlist)) {
             return reason;
         }

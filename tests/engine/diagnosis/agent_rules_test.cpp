@@ -70,6 +70,34 @@ TEST_F(AgentRules, AStoppedAgentIsOneFindingWhetherItLeftOrFailed) {
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::NothingListens);
 }
 
+TEST_F(AgentRules, LoopbackIsAPortForwardOnlyToAnotherHost) {
+    const base::Endpoint loopback{base::IpAddress::v4(127, 0, 0, 1), address.port};
+    const auto pollOnLoopback = [&] {
+        auto event =
+            test::ViewBuilder("c").alive("c").at(scenario.now() - base::Instant{}).buildEvent();
+        auto view = std::make_shared<poller::MemberView>(*event.view);
+        view->address = loopback;
+        event.view = view;
+        return scenario.feed(event)
+            .pollRound({})
+            .wait(std::chrono::seconds(1))
+            .status()
+            .isForwarded;
+    };
+    EXPECT_TRUE(pollOnLoopback());
+    scenario.feed(LocalAddressesFound{{address.ip}});
+    EXPECT_FALSE(pollOnLoopback());
+}
+
+TEST_F(AgentRules, APeerIsNotBlamedBeforeItsProtocolCheck) {
+    const base::Endpoint peer = test::addressForName("a");
+    scenario.feed(
+        poller::FetchFailed{peer, "", base::verbatim("closed"), poller::FetchError::Closed});
+    scenario.pollRound({"c"}).status();
+    scenario.wait(std::chrono::seconds(2)).pollRound({"c"});
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
 TEST_F(AgentRules, AnAgentThatWasNotExaminedIsNeverHealthy) {
     using enum ConfiguredAgent::Location;
     for (const ConfiguredAgent& agent : {ConfiguredAgent{Unknown}, ConfiguredAgent{NotGossiping},

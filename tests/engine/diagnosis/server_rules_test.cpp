@@ -86,7 +86,7 @@ RaftQueried makeRaftAnswer(const std::string& agent, const std::string& leader,
     const auto toAddress = [](const std::string& name) {
         return base::Endpoint{test::addressForName(name).ip, 8300}.toString();
     };
-    RaftQueried answer{.agent = {test::addressForName(agent).ip, 8500},
+    RaftQueried answer{.agent = {test::addressForName(agent).ip, 18500},
                        .leader = leader.empty() ? "" : toAddress(leader)};
     std::ranges::transform(peers, std::back_inserter(answer.peers), toAddress);
     return answer;

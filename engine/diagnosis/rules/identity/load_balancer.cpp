@@ -35,7 +35,13 @@ void reportLoadBalancers(const RuleContext& context, Reporter& out) {
         const bool isNodeAddress =
             !context.store.tracker.findUniqueMemberByAddress(endpoint).empty() ||
             std::ranges::any_of(periods, &AddressHistory::Period::isAdvertised);
-        if (isNodeAddress) {
+        // A node of this host that listens on all interfaces also responds on loopback.
+        const base::Endpoint& advertised = *latest->otherAddress;
+        const bool isLocalNode =
+            !advertised.ip.isLoopback() && snapshot.reachability().isOnThisHost(advertised);
+        const bool isLocalListener =
+            isLocalNode && endpoint.ip.isLoopback() && endpoint.port == advertised.port;
+        if (isNodeAddress || isLocalListener) {
             continue;
         }
         const std::string address = endpoint.toString();

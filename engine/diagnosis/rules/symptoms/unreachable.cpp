@@ -144,6 +144,11 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
         finding.culprit(name)
             .evidence(phrase("{0}: {1}", name, reach.failure()->reason))
             .setStartTimeIfEarlier(*reach.failedSince());
+        // The protocol check may still reveal a wrong key, label or port.
+        if (const auto* protocol = context.store.protocolChecks.find(reach.address());
+            protocol && protocol->needsCheck) {
+            finding.markTentative();
+        }
     }
     // Serf may still reveal that the address belongs to a failed node.
     if (!context.evidence.nodesWith({Fact::AddressUnknown}).empty() &&

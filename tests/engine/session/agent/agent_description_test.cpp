@@ -71,8 +71,16 @@ TEST_F(DescribedAgent, IsOnLoopbackIfItListensEverywhere) {
               Location::NotGossiping);
 }
 
+TEST_F(DescribedAgent, GossipsDespiteItsRingStoreIfItListens) {
+    const std::string text = "common:\n  ring:\n    kvstore:\n      store: inmemory\n";
+    EXPECT_EQ(describe(text).agent.location, Location::NotGossiping);
+    EXPECT_EQ(describe(text, "127.0.0.1:7946").listSeeds(), Texts{"127.0.0.1:7946"});
+}
+
 TEST_F(DescribedAgent, PrefersItsKeyringToTheConfiguredKey) {
-    const auto key = [](std::string_view text) { return std::vector{base::toBytes(text)}; };
+    const auto key = [](std::string_view text) {
+        return std::vector<base::Bytes>{base::toBytes(text)};
+    };
     const std::string text = R"({"server": true, "encrypt": "MDEyMzQ1Njc4OWFiY2RlZg\u003d\u003d", )"
                              R"("ports": {"http": 8555}, "data_dir": ")" +
                              folder + "\"}";
