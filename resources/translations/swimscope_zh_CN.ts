@@ -9538,10 +9538,6 @@
             <translation>已跳过 {0} 中的无效值。</translation>
         </message>
         <message>
-            <source>Cannot read the agent&apos;s keyring file (see {0}), which takes precedence over {1}.</source>
-            <translation>无法读取 agent 的密钥环文件（见 {0}），该文件优先于 {1}。</translation>
-        </message>
-        <message>
             <source>Found no listener on port {0} of this host.</source>
             <translation>未在本机端口 {0} 上发现监听进程。</translation>
         </message>
@@ -9610,6 +9606,14 @@
         <message>
             <source>According to {0}, the ingester ring does not use gossip.</source>
             <translation>根据 {0}，ingester 环不使用 gossip。</translation>
+        </message>
+        <message>
+            <source>Cannot read the agent&apos;s keyring file (see {0}). After a key rotation, run as the agent&apos;s user, or give that file as the key file.</source>
+            <translation>无法读取 agent 的密钥环文件（见 {0}）。如果轮换过密钥，请以 agent 的用户身份运行，或把该文件指定为密钥文件。</translation>
+        </message>
+        <message>
+            <source>No join address is usable. To check that the agent is in the right cluster, give the address of a peer.</source>
+            <translation>没有可用的加入地址。要检查该 agent 是否在正确的集群中，请提供另一个节点的地址。</translation>
         </message>
     </context>
     <context>

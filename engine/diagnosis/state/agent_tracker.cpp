@@ -39,7 +39,7 @@ Check checkAgentEntries(const ViewMatrix& matrix, std::size_t member, const poll
             Check::State::Checked,
             phrase("Agent: {0} at {1} is the only node that responds", name, address.toString()));
     }
-    return makeAgentCheck(listing > 0 ? Check::State::Checked : Check::State::Failed,
+    return makeAgentCheck(2 * listing > others ? Check::State::Checked : Check::State::Failed,
                           phrase("Agent: {0} at {1} is alive in {2} of {3} other member lists",
                                  name, address.toString(), listing, others));
 }

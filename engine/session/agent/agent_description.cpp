@@ -79,9 +79,9 @@ public:
         const AgentSchema& schema = schemas.front();
         m_result.app = schema.app;
         m_result.agent.name = findLiteral(schema.name).value_or("");
+        m_result.agent.suppliesKeys = !schema.key.empty();
         readKeys(schema);
         m_result.label = findLiteral(schema.label);
-        m_result.agent.suppliesKeys = !schema.key.empty();
         m_result.agent.suppliesLabel = !schema.label.empty();
         if (schemas.size() == 1) {
             readPort(schema);
@@ -215,9 +215,13 @@ private:
                 return;
             }
         }
+        // The agent creates a missing keyring from the configured key. Any other may have newer
+        // keys.
+        m_result.agent.suppliesKeys = isAbsent && m_host.isLocal;
         addNote(base::phrase(
-            "Cannot read the agent's keyring file (see {0}), which takes precedence over {1}.",
-            schema.keyring, schema.key));
+            "Cannot read the agent's keyring file (see {0}). After a key rotation, run as "
+            "the agent's user, or give that file as the key file.",
+            schema.keyring));
     }
 
     void readPort(const AgentSchema& schema) {
@@ -247,6 +251,11 @@ private:
                     addPeer(name, removeServiceLookup(address));
                 }
             }
+        }
+        if (m_result.peers.empty() && !selectSetting(schema.joins).empty()) {
+            addNote(
+                base::phrase("No join address is usable. To check that the agent is in the right "
+                             "cluster, give the address of a peer."));
         }
         if (m_values.contains("retry_join_wan") || m_values.contains("start_join_wan")) {
             addNote(

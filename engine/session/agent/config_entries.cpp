@@ -183,6 +183,20 @@ bool startsLikeYaml(std::string_view text) {
     return isName || text.starts_with("---");
 }
 
+/// Replaces each "${...}" with "$VARIABLE". The products expand variables before they parse the
+/// YAML, in whose flow lists the braces would be an error.
+std::string maskYamlVariables(std::string_view text) {
+    std::string masked;
+    for (std::size_t start = text.find("${"); start != text.npos; start = text.find("${")) {
+        masked.append(text.substr(0, start)).append("$VARIABLE");
+        text.remove_prefix(std::min(text.find_first_of("}\n", start), text.size()));
+        if (text.starts_with('}')) {
+            text.remove_prefix(1);
+        }
+    }
+    return masked.append(text);
+}
+
 void flattenConfig(const json::Value& value, const std::string& path,
                    std::vector<base::ConfigEntry>& entries) {
     if (value.type == json::Type::Array) {
@@ -206,7 +220,8 @@ base::Result<ConfigFile> parseConfigFile(std::string_view text) {
     const std::string plain = base::withoutByteOrderMark(text);
     ConfigFile file{.entries = {}, .isYaml = startsLikeYaml(plain)};
     if (file.isYaml) {
-        const auto document = YamlReader(plain).read();
+        const std::string masked = maskYamlVariables(plain);
+        const auto document = YamlReader(masked).read();
         if (!document) {
             return base::Error{document.error()};
         }

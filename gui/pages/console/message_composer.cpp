@@ -140,7 +140,7 @@ void MessageComposer::updateWrapping() {
     if (buttonRow->indexOf(m_showOptions) < 0) {
         m_fields->itemAt(m_editor->isDocument() ? 1 : 0)->layout()->removeWidget(m_showOptions);
         buttonRow->addWidget(m_showOptions);
-        buttonRow->setAlignment(m_showOptions, Qt::AlignBottom);
+        buttonRow->setAlignment(m_showOptions, Qt::AlignBottom | Qt::AlignRight);
     }
     // QComboBox caches the minimum width of its first items.
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
@@ -154,6 +154,7 @@ void MessageComposer::makeForm() {
     m_showOptions = makeButton(this, QStringLiteral("payloadOptionsButton"), nullptr,
                                QStringLiteral("settings"));
     m_showOptions->setCheckable(true);
+    m_showOptions->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_showOptions->setAccessibleName(tr("Format and options"));
     m_showOptions->setToolTip(m_showOptions->accessibleName());
     QLayout* address = makeRowLayout(

@@ -36,7 +36,8 @@ protected:
 
 TEST_F(AgentRules, AnAgentOutsideTheClusterIsOneWarningUntilItJoins) {
     poll({{"a", "b"}, {"c"}});
-    EXPECT_EQ(headline(), "Agent not in its peers' cluster: c");
+    EXPECT_EQ(headline(), "Node isolated: c (running, but lists no peer)");
+    EXPECT_EQ(scenario.status().checks.at(0).state, Check::State::Failed);
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     poll({{"a", "b", "c"}});
     EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << headline();
@@ -44,7 +45,7 @@ TEST_F(AgentRules, AnAgentOutsideTheClusterIsOneWarningUntilItJoins) {
               "Agent: c at " + address.toString() + " is alive in 2 of 2 other member lists");
 }
 
-TEST_F(AgentRules, TheAgentAndOnePeerThatNeverJoinedAreReportedAlike) {
+TEST_F(AgentRules, OfTwoLoneNodesTheAgentIsTheOneThatHasNotJoined) {
     poll({{"d"}, {"c"}});
     EXPECT_EQ(headline(), "Agent not in its peers' cluster: c");
 }

@@ -152,7 +152,7 @@ TEST(ServerRules, OutageInAPartitionNamesTheServerThatDoesNotRespond) {
         const Finding* outage = scenario.find(findCause("no-quorum"));
         ASSERT_TRUE(outage) << scenario.dump();
         EXPECT_EQ(outage->nodes, std::vector<std::string>{"s2"});
-        EXPECT_TRUE(outage->advice.english().starts_with("Restore s2 with"));
+        EXPECT_TRUE(outage->advice.english().starts_with("Check s2, and restart"));
     }
 }
 
@@ -552,7 +552,8 @@ TEST(ServerRules, LostQuorumRefersToAKnownFaultOnlyIfThatCoversItsServers) {
         pollConsul(scenario, {pool});
         const Finding* outage = scenario.find(findCause("no-quorum"));
         ASSERT_TRUE(outage) << scenario.dump();
-        const char* part = error == Refused ? "Restore s2 and s3" : "cause: Consul server hung: s2";
+        const char* part =
+            error == Refused ? "Check s2 and s3, and restart" : "cause: Consul server hung: s2";
         EXPECT_NE(outage->advice.english().find(part), std::string::npos) << scenario.dump();
     }
 }

@@ -45,6 +45,7 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
     }
     const bool isMostlyPlaintext = plaintext.size() > encrypted.size();
     const std::vector<std::string>& minority = isMostlyPlaintext ? encrypted : plaintext;
+    const bool needsOwnKey = !unreadable.empty() && !context.store.agent.config.suppliesKeys;
     FindingBuilder& finding = out.add("encryption");
     finding
         .text(isMostlyPlaintext
@@ -53,7 +54,7 @@ void reportMixedEncryption(const RuleContext& context, Reporter& out) {
         .evidence(formatLabeledNames(phrase("Plaintext"), plaintext))
         .evidence(formatLabeledNames(phrase("Encrypted"), encrypted))
         .advice(
-            unreadable.empty()
+            !needsOwnKey
                 ? phrase("Install the gossip key on all nodes, then enable "
                          "outgoing and finally incoming verification.")
                 : phrase("Install the gossip key on all nodes or on none. To poll the encrypted "

@@ -4,7 +4,17 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+Phrase adviseOnStoppedAgent() {
+    return phrase(
+        "Check that the agent is running with this configuration. If it has exited, its log has "
+        "the reason.");
+}
+
 EndpointMessage describeConnectionRefused(const CheckedEndpoint& check) {
+    if (check.address.isSameAddress(check.agent.address)) {
+        return {phrase("Connection refused at {0}.", check.address.toString()),
+                adviseOnStoppedAgent(), &check.first()};
+    }
     return {phrase("Connection refused at {0}.", check.address.toString()),
             phrase("Check that the node is running and listening on this port (defaults: {0}). If "
                    "it is down, use the address of another node.",
@@ -37,8 +47,7 @@ void reportStoppedAgent(const RuleContext& context, Reporter& out) {
     finding.text(phrase("Agent not listening: connection refused at {0}", address))
         .culprit(address)
         .markStartUnobserved()
-        .advice(phrase("Check that the agent is running with this configuration. If it has exited, "
-                       "its log has the reason."));
+        .advice(adviseOnStoppedAgent());
     if (!listed) {
         finding.evidence(phrase("No member list has a node at {0}", address));
     } else if (listed->verdict() == Verdict::Left) {

@@ -9,6 +9,12 @@ namespace {
 /// Reports groups that do not list each other as alive, without evidence of a network failure.
 void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
+    // The configured agent's join addresses have led to the other groups.
+    const std::string& agent = context.store.agent.node;
+    std::vector<std::string> suspects = groups.back();
+    if (!agent.empty() && std::ranges::count(suspects, agent) == 0) {
+        suspects.insert(suspects.begin(), agent);
+    }
     const MemberStatus* first = selectJoinTarget(context, groups.front());
     const std::string command =
         first ? context.productOf(*first).formatJoin(first->address().toString()) : "";
@@ -16,12 +22,12 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         finding.advice(
             phrase("Check the join addresses of {0}. If the groups belong to one cluster, join a "
                    "node of each group to group 1.",
-                   formatList(groups.back())));
+                   formatList(suspects)));
     } else {
         finding.advice(
             phrase("Check the join addresses of {0}. If the groups belong to one cluster, run "
                    "\"{1}\" on a node outside group 1.",
-                   formatList(groups.back()), command));
+                   formatList(suspects), command));
     }
     // A node that has just started lists only itself until it has joined.
     const MemberStatus* last = findStatus(context.snapshot, groups.back().front());
@@ -29,7 +35,6 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
         finding.markTentative();
     }
     // The agent's configuration states that the groups belong together.
-    const std::string& agent = context.store.agent.node;
     if (groups.size() == 2 && std::ranges::count(groups, std::vector{agent}) > 0) {
         finding.severity(Severity::Warning)
             .text(phrase("Agent not in its peers' cluster: {0}", agent))

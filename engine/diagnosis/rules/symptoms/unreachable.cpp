@@ -107,15 +107,29 @@ void reportUnreachableNodes(const RuleContext& context, Reporter& out) {
     }
 }
 
+/// Returns true if `address` is the configured agent's, and another finding reports that agent.
+bool isReportedAgent(const RuleContext& context, const base::Endpoint& address) {
+    const AgentTracker& agent = context.store.agent;
+    if (address != agent.config.address) {
+        return false;
+    }
+    for (std::size_t member = 0; member < context.snapshot.memberCount(); ++member) {
+        const MemberStatus& status = context.snapshot.status(member);
+        if (status.verdict() != Verdict::Left &&
+            agent.isAgentAddress(status.address(), context.snapshot.reachability())) {
+            return true;
+        }
+    }
+    return agent.isRefused();
+}
+
 /// Reports the given addresses that have never responded and belong to no known node.
 void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     std::vector<std::string> names;
     for (const base::Endpoint& address : context.store.unreachableAddresses(snapshot.now())) {
         std::string name = address.toString();
-        const AgentTracker& agent = context.store.agent;
-        const bool isStoppedAgent = agent.isRefused() && address == agent.config.address;
-        if (context.store.isUnknownAddress(address) && !isStoppedAgent &&
+        if (context.store.isUnknownAddress(address) && !isReportedAgent(context, address) &&
             std::ranges::count(context.evidence.mismatches, name, &ProtocolMismatch::name) == 0) {
             names.push_back(std::move(name));
         }

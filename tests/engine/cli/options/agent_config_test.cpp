@@ -70,6 +70,7 @@ TEST_F(AgentConfigOption, TakesOnlyGossipAddresses) {
          {"a:8301"}},
         {"memberlist:\n  join_members: [a, 'dns+b:1', dnssrv+c:2, dnssrv+_g._tcp.d]",
          {"a:7946", "dns+b:1", "c:2", "dnssrv+_g._tcp.d"}},
+        {"memberlist:\n  join_members: [dns+g.${NS:-x}.svc:1, a]", {"a:7946"}},
         {"# Mimir\nmemberlist:\n  bind_port: 9\n  join_members: a,b", {"a:9", "b:9"}},
     };
     for (const auto& [text, seeds] : cases) {

@@ -88,6 +88,8 @@ TEST_F(DescribedAgent, PrefersItsKeyringToTheConfiguredKey) {
     EXPECT_TRUE(hasPrinted("Cannot read the agent's keyring")) << printed;
 
     std::filesystem::create_directories(folder + "/serf");
+    std::ofstream(folder + "/serf/local.keyring") << "damaged";
+    EXPECT_FALSE(describe(text).agent.suppliesKeys) << "a mismatch would not be the agent's fault";
     std::ofstream(folder + "/serf/local.keyring") << R"(["Zmlyc3QtZ29zc2lwLWtleQ=="])";
     EXPECT_EQ(describe(text).keys, key("first-gossip-key"));
     EXPECT_EQ(describe(text).agent.httpPort, 8555);

@@ -74,7 +74,8 @@ private Q_SLOTS:
         QVERIFY(form.findChild<QLabel*>("agentSummary")->text().contains("a:8301"));
         form.loadAgentConfig(path + ".absent");
         QVERIFY(form.findChild<QLabel*>("agentError")->isVisible());
-        QCOMPARE(edit("seedsEdit").text(), "a:8301");
+        // The agent's address follows, which depends on the listeners of this host.
+        QVERIFY(edit("seedsEdit").text().startsWith("a:8301, "));
     }
 
     void keepsTheAgentUntilTheAddressIsEdited() {
