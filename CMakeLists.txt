@@ -5,7 +5,11 @@ project(Swimscope VERSION 0.5.0 LANGUAGES CXX)
 option(SWIMSCOPE_PROGRAMS "Build the programs in addition to the library" ${PROJECT_IS_TOP_LEVEL})
 option(SWIMSCOPE_GUI "Build the GUI (requires Qt 6)" ${SWIMSCOPE_PROGRAMS})
 option(SWIMSCOPE_STATIC "Also link the CLI statically, if static archives are installed" ON)
-option(SWIMSCOPE_TESTS "Build the tests" OFF)
+if(PROJECT_IS_TOP_LEVEL)
+  option(BUILD_TESTING "Build the tests" OFF)
+  # A build of single files takes several times as long.
+  option(CMAKE_UNITY_BUILD "Compile each layer as one unit" ON)
+endif()
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
 option(SWIMSCOPE_FAST_CORE "Compile the protocol core with -O2 in a debug build" OFF)
 option(SWIMSCOPE_PCH "Precompile the standard library and Qt headers" OFF)
@@ -14,10 +18,8 @@ option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation 
 set(SWIMSCOPE_NO_UNITY "" CACHE STRING
   "Layers to compile file by file, together with their tests, such as swim;gui_pages")
 
-# A plain `cmake -B build` gives the optimized unity build of the release preset.
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Type of the build" FORCE)
-  set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile each layer as one unit")
 endif()
 # The published measurements and the Debian packages use -O2, but CMake's default is -O3.
 if(PROJECT_IS_TOP_LEVEL)
@@ -106,7 +108,7 @@ foreach(layer ${SWIMSCOPE_NO_UNITY})
   endif()
 endforeach()
 add_subdirectory(packaging)
-if(SWIMSCOPE_TESTS)
+if(PROJECT_IS_TOP_LEVEL AND BUILD_TESTING)
   enable_testing()
   add_subdirectory(tests)
 endif()

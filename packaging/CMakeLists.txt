@@ -32,10 +32,14 @@ find_package(Python3 3.9 COMPONENTS Interpreter)
 if(Python3_FOUND)
   set(manual ${CMAKE_CURRENT_BINARY_DIR}/manual)
   list(TRANSFORM programs REPLACE "(.+)" "$<TARGET_FILE:\\1>" OUTPUT_VARIABLE program_files)
-  add_custom_target(swimscope_manual
+  file(GLOB manual_sources CONFIGURE_DEPENDS manual/*.py manual/*.roff)
+  add_custom_command(OUTPUT manual.stamp DEPENDS ${programs} ${manual_sources}
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual/write.py
       ${manual} ${program_files}
+    COMMAND ${CMAKE_COMMAND} -E touch manual.stamp
     COMMENT "Writing man pages and completions" VERBATIM)
-  add_dependencies(swimscope_manual ${programs})
+  add_custom_target(swimscope_manual DEPENDS manual.stamp)
+  # A cross build cannot run the programs.
+  set_target_properties(swimscope_manual PROPERTIES EXCLUDE_FROM_ALL ${CMAKE_CROSSCOMPILING})
   install(DIRECTORY ${manual}/ DESTINATION ${CMAKE_INSTALL_DATADIR} OPTIONAL)
 endif()

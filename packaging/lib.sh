@@ -92,7 +92,12 @@ as_root() {
     fi
 }
 
-can_be_root() { [ "$(id -u)" -eq 0 ] || { command -v sudo >/dev/null && sudo true; }; }
+can_be_root() {
+    if [ "$(id -u)" -eq 0 ]; then
+        return 0
+    fi
+    command -v sudo >/dev/null && sudo -p "Password of %p, to install Debian packages with apt: " true
+}
 
 uses_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
@@ -248,12 +253,16 @@ need_zig() {
 
 # Creates the environment of environment.yml, unless it is current, and selects its programs.
 use_conda_environment() {
-    local conda
+    local conda answer
     if ! cmp -s packaging/environment.yml "$conda_prefix/environment.yml"; then
         conda="$(find_conda)" || fail "Cannot find a C++20 compiler, Qt 6.4 or another dependency, and \
 cannot install them with apt. Install micromamba, which needs no root, and run this command again: \
 https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
 To use the system's packages instead, see docs/guides/install.md#from-source."
+        if [ -t 0 ]; then
+            read -r -p "Install the dependencies from conda-forge (about 2.5 GB)? [y/N] " answer
+            [[ "$answer" == [yY]* ]] || fail "Cannot build: see docs/guides/install.md#from-source"
+        fi
         log_step "Installing the dependencies from conda-forge in $conda_prefix (about 2.5 GB)"
         rm -rf "$conda_prefix" build/dev/CMakeCache.txt
         CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true \
@@ -280,8 +289,13 @@ provide_dependencies() {
     fi
     if apt_can_supply "$@"; then
         need_packages "$@"
+        return
+    fi
+    mkdir -p build
     # A separate tree keeps the options of a failed attempt out of the cache of build/dev.
-    elif ! cmake --preset dev -B build/probe "${configure_options[@]}" >/dev/null 2>&1; then
+    if ! cmake --preset dev -B build/probe "${configure_options[@]}" >build/probe.log 2>&1; then
+        log_step "Cannot use the installed packages (see build/probe.log):"
+        grep -m 1 -A 3 -e 'CMake Error' -e 'not found' build/probe.log || true
         use_conda_environment
     fi
 }

@@ -1,7 +1,8 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-# Tests with the label "full" run only in `packaging/test --full`. See docs/internals/testing.md.
+# Plain `ctest` runs the default suite. A test with CONFIGURATIONS full also needs `ctest -C full`.
+# See docs/internals/testing.md.
 
 set(sans_family "DejaVu Sans")
 configure_file(support/fonts.conf.in fonts-dejavu.conf @ONLY)

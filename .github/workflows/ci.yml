@@ -47,7 +47,7 @@ jobs:
       - run: >-
           brew install asio boost c-ares cli11 googletest ninja nlohmann-json openssl pkgconf protobuf qt
           libyaml snappy spdlog sqlite tomlplusplus zstd
-      - run: cmake --preset dev -DSWIMSCOPE_TESTS=ON
+      - run: cmake --preset dev -DBUILD_TESTING=ON
       - run: cmake --build --preset dev --target unit_tests
       - run: ctest --preset dev -L unit -E '^library[.]' -j 4
         continue-on-error: true

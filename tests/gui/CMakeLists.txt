@@ -70,14 +70,18 @@ foreach(folder models bridge widgets pages lab app)
         set(command ${CMAKE_COMMAND} -E echo "case ${name}: not run: ${${name}_needs} is not installed")
       endif()
     endif()
-    add_test(NAME gui.${folder}.${name} COMMAND ${command})
+    set(suite "")
+    if(name MATCHES "^(name_churn_day|wayland_exit)$")
+      set(suite CONFIGURATIONS full)
+    endif()
+    add_test(NAME gui.${folder}.${name} COMMAND ${command} ${suite})
     set_tests_properties(gui.${folder}.${name} PROPERTIES
       ENVIRONMENT QT_QPA_PLATFORM=${platform} LABELS "gui;gui_${folder}" TIMEOUT 300
       SKIP_REGULAR_EXPRESSION ": not run: ")
     # The default font of the tests is DejaVu Sans. Noto Sans is narrower and has taller lines.
     if(folder MATCHES "^(widgets|pages|lab|app)$")
-      add_test(NAME gui.noto.${folder}.${name} COMMAND ${command})
-      set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS "gui;full" TIMEOUT 300
+      add_test(NAME gui.noto.${folder}.${name} COMMAND ${command} CONFIGURATIONS full)
+      set_tests_properties(gui.noto.${folder}.${name} PROPERTIES LABELS gui TIMEOUT 300
         SKIP_REGULAR_EXPRESSION ": not run: "
         ENVIRONMENT "QT_QPA_PLATFORM=${platform};FONTCONFIG_FILE=${PROJECT_BINARY_DIR}/tests/fonts-noto.conf")
     endif()
@@ -86,12 +90,11 @@ endforeach()
 
 if(TARGET gui_bridge_test)
   target_link_libraries(gui_bridge_test PRIVATE gui_test_support)
-  set_tests_properties(gui.bridge.name_churn_day PROPERTIES LABELS "gui;soak;full" COST 200
+  set_tests_properties(gui.bridge.name_churn_day PROPERTIES LABELS "gui;soak" COST 200
     TIMEOUT 7200 ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=7200000")
 endif()
 
 if(TARGET gui_app_test)
-  set_property(TEST gui.app.wayland_exit APPEND PROPERTY LABELS full)
   add_dependencies(gui_app_test swimscope swimscope-node)
   target_link_libraries(gui_app_test PRIVATE swimscope_cli gui_test_support)
   target_compile_definitions(gui_app_test PRIVATE SWIMSCOPE_GUI_PROGRAM="$<TARGET_FILE:swimscope>"
@@ -118,9 +121,9 @@ endif()
 
 # A high-DPI scale factor changes the text layout.
 if(TARGET gui_app_test)
-  add_test(NAME gui.app.text_clipping_dense COMMAND gui_app_test text_clipping)
+  add_test(NAME gui.app.text_clipping_dense COMMAND gui_app_test text_clipping CONFIGURATIONS full)
   set_tests_properties(gui.app.text_clipping_dense PROPERTIES
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS "gui;full")
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=1.5" LABELS gui)
   # These take longest (about 40 s of CPU time each), so they start first. Their timeout allows for
   # a heavily loaded machine.
   set_tests_properties(gui.app.text_clipping gui.app.text_clipping_dense

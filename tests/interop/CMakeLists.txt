@@ -66,10 +66,14 @@ if(TARGET swimscope)
 endif()
 
 # add_case(NAME name TEST unittest_name PLACE place GENERATION generation COST cost
-#          [FIXTURE fixture] [LABELS label...])
+#          [FIXTURE fixture] [LABELS label...] [FULL])
 function(add_case)
-  cmake_parse_arguments(CASE "" "NAME;TEST;PLACE;GENERATION;COST;FIXTURE" LABELS ${ARGN})
-  add_test(NAME ${CASE_NAME}
+  cmake_parse_arguments(CASE FULL "NAME;TEST;PLACE;GENERATION;COST;FIXTURE" LABELS ${ARGN})
+  set(suite "")
+  if(CASE_FULL)
+    set(suite CONFIGURATIONS full)
+  endif()
+  add_test(NAME ${CASE_NAME} ${suite}
     COMMAND ${SWIMSCOPE_PYTHON} -W error::ResourceWarning -m unittest ${CASE_TEST}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(${CASE_NAME} PROPERTIES
@@ -90,13 +94,13 @@ foreach(case ${cases})
   add_case(${arguments})
 endforeach()
 
-add_test(NAME interop.soak
+add_test(NAME interop.soak CONFIGURATIONS full
   COMMAND ${SWIMSCOPE_PYTHON} -m unittest soak
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(interop.soak PROPERTIES
-  LABELS "soak;realtime;full" TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")
+  LABELS "soak;realtime" TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")
 
 # The timeout allows for SWIMSCOPE_SOAK_SECONDS=3600.
 add_case(NAME interop.soak_service TEST soak_service PLACE hosts GENERATION old COST 200
-  LABELS soak full)
+  LABELS soak FULL)
 set_tests_properties(interop.soak_service PROPERTIES TIMEOUT 4000)

@@ -20,12 +20,12 @@ def list_variants(test, method):
     if is_default:
         yield "interop.default", "loopback", "old", "interop"
     if "hosts" in test.PLACES:
-        yield "interop", "hosts", "old", "interop full"
+        yield "interop", "hosts", "old", "interop FULL"
     elif not is_default:
-        yield "interop", "loopback", "old", "interop full"
+        yield "interop", "loopback", "old", "interop FULL"
     if "new" in test.GENERATIONS:
         place = "loopback" if "loopback" in test.PLACES else "hosts"
-        yield "interop.new", place, "new", "interop full"
+        yield "interop.new", place, "new", "interop FULL"
 
 
 def main():

@@ -48,12 +48,11 @@ add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-o
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
-  "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script})
-set_tests_properties(library.subproject PROPERTIES COST 100 LABELS "unit;full")
+  "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script} CONFIGURATIONS full)
+set_tests_properties(library.subproject PROPERTIES COST 100)
 if(TARGET swimscope_reference)
   add_step(reference "" "" ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR}
-    --target swimscope_reference)
-  set_tests_properties(library.reference PROPERTIES LABELS "unit;full")
+    --target swimscope_reference CONFIGURATIONS full)
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)

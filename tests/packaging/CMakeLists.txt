@@ -1,8 +1,8 @@
 # Checks the man pages and completions with man and the shells.
-add_test(NAME packaging.manual COMMAND Python3::Interpreter -B
+add_test(NAME packaging.manual CONFIGURATIONS full COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${PROJECT_SOURCE_DIR}/packaging/manual/write.py
   $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
-set_tests_properties(packaging.manual PROPERTIES LABELS "gui;full" TIMEOUT 300
+set_tests_properties(packaging.manual PROPERTIES LABELS gui TIMEOUT 300
   SKIP_REGULAR_EXPRESSION ": not run: .*\nOK")
 
 add_test(NAME packaging.links COMMAND Python3::Interpreter -B
@@ -24,8 +24,9 @@ set_tests_properties(packaging.translations PROPERTIES LABELS gui TIMEOUT 300)
 add_executable(course_driver course_driver.cpp)
 target_link_libraries(course_driver PRIVATE swimscope_course)
 
-add_test(NAME packaging.wayland COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/wayland_tour $<TARGET_FILE:swimscope>)
-set_tests_properties(packaging.wayland PROPERTIES LABELS "gui;realtime;full" TIMEOUT 300
+add_test(NAME packaging.wayland CONFIGURATIONS full
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/wayland_tour $<TARGET_FILE:swimscope>)
+set_tests_properties(packaging.wayland PROPERTIES LABELS "gui;realtime" TIMEOUT 300
   SKIP_REGULAR_EXPRESSION ": not run: ")
 
 set(programs $<TARGET_FILE:swimscope-node> $<TARGET_FILE:swimscope>)
@@ -36,18 +37,18 @@ add_test(NAME packaging.docs COMMAND Python3::Interpreter -B
 set_tests_properties(packaging.docs PROPERTIES LABELS gui TIMEOUT 300)
 
 # Runs the examples in docs/guides/applications.md, with one test per section. A test whose peer
-# is missing is skipped with the reason. Sections whose peers need a download have the label "full".
+# is missing is skipped with the reason. Sections whose peers need a download are in the full suite.
 set(full_sections applications_consul applications_nomad applications_loki_and_mimir)
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/docs_commands_test.py)
 swimscope_list_python_tests(tests ${script} --list)
 foreach(test ${tests})
   string(REGEX REPLACE ".*[.]test_" "" section ${test})
-  set(labels gui interop realtime)
+  set(suite "")
   if(section IN_LIST full_sections)
-    list(APPEND labels full)
+    set(suite CONFIGURATIONS full)
   endif()
   add_test(NAME packaging.docs_commands.${section} COMMAND Python3::Interpreter -B ${script}
-    ${programs} ${PROJECT_BINARY_DIR}/tests/interop ${test})
+    ${programs} ${PROJECT_BINARY_DIR}/tests/interop ${test} ${suite})
   set_tests_properties(packaging.docs_commands.${section} PROPERTIES
-    LABELS "${labels}" TIMEOUT 600 SKIP_REGULAR_EXPRESSION ": not run: ")
+    LABELS "gui;interop;realtime" TIMEOUT 600 SKIP_REGULAR_EXPRESSION ": not run: ")
 endforeach()

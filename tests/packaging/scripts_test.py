@@ -97,7 +97,7 @@ class BuildTreeTest(ScriptCase):
         self.run_script("run")
         self.run_script("test")
         self.assertEqual(self.calls("cmake"),
-                         ["cmake --preset dev", "cmake --preset dev -DSWIMSCOPE_TESTS=ON"])
+                         ["cmake --preset dev", "cmake --preset dev -DBUILD_TESTING=ON"])
         self.assertEqual(self.calls("ninja"), self.calls("ninja -C build/dev "))
 
     def test_layers_select_their_programs_and_tests(self):

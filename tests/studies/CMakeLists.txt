@@ -35,14 +35,15 @@ endforeach()
 set(program $<TARGET_FILE:swimscope-study>)
 add_test(NAME studies.program COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${program})
+set(chaos sh ${CMAKE_CURRENT_SOURCE_DIR}/chaos_seeds.sh ${program})
+add_test(NAME studies.chaos_fixed_seeds COMMAND ${chaos} fixed)
+add_test(NAME studies.chaos_random_seeds CONFIGURATIONS full COMMAND ${chaos} random)
 foreach(seeds fixed random)
-  add_test(NAME studies.chaos_${seeds}_seeds COMMAND sh
-    ${CMAKE_CURRENT_SOURCE_DIR}/chaos_seeds.sh ${program} ${seeds})
-  add_test(NAME studies.diagnosis_${seeds}_seeds COMMAND Python3::Interpreter -B
+  add_test(NAME studies.diagnosis_${seeds}_seeds CONFIGURATIONS full COMMAND Python3::Interpreter -B
     ${CMAKE_CURRENT_SOURCE_DIR}/diagnosis_seeds.py ${program} ${PROJECT_SOURCE_DIR} --${seeds})
 endforeach()
-add_test(NAME studies.ablation COMMAND swimscope-study ablation --per-cause 5)
-add_test(NAME studies.episodes COMMAND swimscope-study episodes
+add_test(NAME studies.ablation CONFIGURATIONS full COMMAND ${program} ablation --per-cause 5)
+add_test(NAME studies.episodes CONFIGURATIONS full COMMAND ${program} episodes
   --seed 7001 --per-cause 4 --max-nodes 10)
 # Each of these incidents once ended as several findings.
 set(causes crash-loop isolated partial-partition)
@@ -53,7 +54,7 @@ foreach(cause seed IN ZIP_LISTS causes cause_seeds)
   set_tests_properties(studies.episodes.${cause} PROPERTIES LABELS unit TIMEOUT 900)
 endforeach()
 set_tests_properties(studies.program studies.chaos_fixed_seeds PROPERTIES LABELS unit TIMEOUT 1200)
-set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS "unit;full" TIMEOUT 1200)
+set_tests_properties(studies.chaos_random_seeds PROPERTIES LABELS unit TIMEOUT 1200)
 # These are not labeled "unit", because they would take an hour in a sanitizer build.
 set_tests_properties(studies.diagnosis_fixed_seeds studies.diagnosis_random_seeds studies.ablation
-  studies.episodes PROPERTIES LABELS "study;full" TIMEOUT 1200 COST 100)
+  studies.episodes PROPERTIES LABELS study TIMEOUT 1200 COST 100)
