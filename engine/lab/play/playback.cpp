@@ -5,7 +5,6 @@
 
 #include "engine/lab/limits.h"
 #include "engine/lab/picture/scene_layout.h"
-#include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
 #include "engine/lab/scene/packet_decoder.h"
 
@@ -24,6 +23,18 @@ constexpr base::Instant kLastRunInstant(kMaxRunTime);
 
 bool isInScene(const Scene& scene, HostId host) {
     return host != kNoHost && host <= scene.nodes.size();
+}
+
+/// Returns the actions of a run that can be repeated with `protocol`. Another protocol sends other
+/// packets, so a dropped packet has no equivalent there.
+std::vector<Action> selectActionsFor(const Run& run, sim::Protocol protocol) {
+    std::vector<Action> actions = run.actions();
+    if (protocol != run.protocol()) {
+        std::erase_if(actions, [](const Action& action) {
+            return std::holds_alternative<sim::DropPacket>(action.fault);
+        });
+    }
+    return actions;
 }
 
 }  // namespace

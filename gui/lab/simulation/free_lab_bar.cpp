@@ -13,7 +13,6 @@
 #include "gui/lab/simulation/action_menu.h"
 #include "gui/lab/simulation/experiment_dialog.h"
 #include "gui/lab/simulation/player_driver.h"
-#include "gui/lab/simulation/protocol_comparison.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/widgets/charts/time_slider.h"
 #include "gui/widgets/widget_kit.h"
@@ -123,11 +122,6 @@ QMenu* FreeLabBar::makeExperimentMenu() {
             ExperimentDialog(kind, m_driver.playback().run().cluster().options(), this).exec();
         });
     }
-    menu->addSeparator();
-    menu->addAction(tr("Compare protocols…"), this, [this] {
-        m_driver.playback().setPlaying(false);
-        ProtocolComparisonDialog(m_driver.playback().run(), this).exec();
-    });
     return menu;
 }
 

@@ -6,7 +6,6 @@
 
 #include "engine/base/random.h"
 #include "engine/lab/limits.h"
-#include "engine/lab/run/comparison.h"
 #include "engine/lab/run/pacing.h"
 #include "engine/lab/run/saved_run.h"
 #include "engine/lab/scene/packet_decoder.h"
@@ -273,23 +272,6 @@ TEST(LabRun, SpreadNamesSourcesAndCountsTransmissions) {
         EXPECT_LT(spread.receipts.at(receipt.from).at, receipt.at);
         EXPECT_EQ(spread.transmissions.at(host), scene.node(host).transmitLimit);
     }
-}
-
-TEST(LabRun, ComparisonRepeatsTheFaultsWithEachProtocol) {
-    const Lesson lesson = mustReadLesson(kSmallLab, {8, {}});
-    lab::Run run(lesson, Protocol::Lifeguard);
-    ASSERT_TRUE(run.apply(sim::DropPacket{runUntilPacket(run).serial}));
-    ASSERT_TRUE(run.apply(sim::Kill{3}));
-    ASSERT_TRUE(run.apply(sim::Slow{1, sim::Latency::constant(10s)}));
-    run.advance(atSecond(120));
-    Comparison comparison(run);
-    while (!comparison.advance(100)) {
-    }
-    const std::vector<ProtocolResult> results = comparison.results();
-    EXPECT_EQ(results[2].packets, run.cluster().traffic().messages());
-    EXPECT_EQ(results[2].falsePositives, run.cluster().statistics().falseDeaths());
-    EXPECT_GT(results[1].healthyFalsePositives, results[2].healthyFalsePositives);
-    EXPECT_TRUE(results[0].detectionTime);
 }
 
 TEST(LabRun, SlowMotionShowsEveryFollowedPacketForSeveralFrames) {

@@ -10,7 +10,6 @@
 
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/new_lab_dialog.h"
-#include "gui/lab/simulation/protocol_comparison.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/charts/time_slider.h"
@@ -399,16 +398,6 @@ private Q_SLOTS:
         m_lab->click("labUndo");
         QVERIFY(m_lab->runFor(15s));
         QCOMPARE(m_lab->labels().count(label), 0);
-    }
-
-    void compareShowsEveryColumn() {
-        QVERIFY(m_lab->runFor(5s));
-        ProtocolComparisonDialog dialog(m_lab->playback().run(), &m_lab->window);
-        dialog.show();
-        const auto& table = *dialog.findChild<QTableWidget*>();
-        QTRY_VERIFY(table.item(0, 0));
-        const QTableWidgetItem* last = table.item(table.rowCount() - 1, table.columnCount() - 1);
-        QTRY_VERIFY(table.viewport()->rect().contains(table.visualItemRect(last)));
     }
 
     void suspendedNodeShowsItsUnreadPackets() {
