@@ -74,6 +74,8 @@ json::Value Catalog::listPageTexts() const {
         {"step", phrase("Step")},
         {"speed", phrase("Speed")},
         {"node", phrase("Node")},
+        {"action", phrase("Action")},
+        {"act", phrase("Apply")},
         {"parameters", phrase("Parameters")},
         {"setParameters", phrase("Set parameters")},
         {"protocol", phrase("Protocol")},

@@ -1,13 +1,13 @@
 #include "engine/course/course.h"
 
 #include <algorithm>
-#include <numeric>
 
 #include "engine/course/json_fields.h"
 #include "engine/course/shape_json.h"
 #include "engine/lab/experiment/experiment_plot.h"
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/lesson/lesson_stage.h"
+#include "engine/lab/play/action_list.h"
 #include "engine/lab/play/action_text.h"
 #include "engine/lab/play/free_lab.h"
 
@@ -50,34 +50,6 @@ lab::FreeLabSettings readSettings(const json::Value& request) {
         settings.values[value.key] = static_cast<int>(readNumber(value));
     }
     return settings;
-}
-
-struct OfferedAction {
-    sim::Fault fault;
-    bool isEnabled = true;
-};
-
-/// Returns the actions of the free lab. Their order is fixed, so that a button keeps its meaning.
-std::vector<OfferedAction> listActions(const lab::Playback& playback) {
-    const lab::HostId host = playback.selection().node;
-    if (host == lab::kNoHost) {
-        return {};
-    }
-    const bool hasProcess = playback.scene().node(host).hasProcess();
-    std::vector<OfferedAction> actions{{sim::Kill{host}, hasProcess},
-                                       {sim::Restart{host}},
-                                       {lab::makeBroadcast(playback.run(), host), hasProcess},
-                                       {sim::Partition{{{host}}}}};
-    std::vector<lab::HostId> half(playback.scene().nodes.size() / 2);
-    std::iota(half.begin(), half.end(), 1);
-    if (half.size() > 1) {
-        actions.push_back({sim::Partition{{half}}});
-    }
-    actions.push_back({sim::Heal{}});
-    // The seed is in the other half, so that the join can merge the groups of either partition.
-    const auto last = static_cast<lab::HostId>(playback.scene().nodes.size());
-    actions.push_back({sim::JoinHosts{host, {host <= half.size() ? last : 1}}, hasProcess});
-    return actions;
 }
 
 }  // namespace
@@ -268,12 +240,15 @@ base::Status Course::open(base::Result<lab::Lesson> lesson) {
 }
 
 base::Status Course::act(const json::Value& request) {
-    const std::vector<OfferedAction> actions = listActions(m_player.playback());
+    std::vector<sim::Fault> actions;
+    for (const lab::ActionGroup& group : lab::listActions(m_player.playback())) {
+        actions.insert(actions.end(), group.actions.begin(), group.actions.end());
+    }
     const std::size_t index = readNumber(request.at("index"));
     if (m_player.mode() != lab::Player::Mode::FreeLab || index >= actions.size()) {
         return rejectRequest(request);
     }
-    return m_player.playback().apply(actions[index].fault);
+    return m_player.playback().apply(actions[index]);
 }
 
 base::Status Course::startExperiment(const json::Value& request) {
@@ -347,10 +322,12 @@ json::Value Course::describeLab(const lab::SceneLayout& layout) const {
                                     {"isSelected", host == playback.selection().node}}));
     }
     std::vector<json::Value> actions;
-    for (const OfferedAction& action : listActions(playback)) {
-        actions.push_back(
-            makeObject({{"text", lab::nameAction(action.fault, scene, m_locale.translate)},
-                        {"isEnabled", action.isEnabled}}));
+    for (const lab::ActionGroup& group : lab::listActions(playback)) {
+        std::vector<std::string> texts;
+        for (const sim::Fault& fault : group.actions) {
+            texts.push_back(lab::nameAction(fault, scene, m_locale.translate));
+        }
+        actions.push_back(makeObject({{"title", m_catalog.translate(group.title)}, {"texts", texts}}));
     }
     return makeObject({{"nodes", nodes}, {"actions", actions}});
 }

@@ -34,10 +34,9 @@ function setItems(parent, tag, items) {
   while (parent.children.length > items.length) {
     parent.lastChild.remove();
   }
-  for (const [index, { text, isEnabled = true }] of items.entries()) {
+  for (const [index, { text }] of items.entries()) {
     const child = parent.children[index] ?? parent.appendChild(makeElement(tag, { value: index }));
     setText(child, text);
-    child.disabled = !isEnabled;
   }
 }
 
@@ -103,6 +102,8 @@ class PlayerView {
   /** The latest response to "draw", and the transform with which its picture was drawn. */
   #state = null;
   #transform = null;
+  /** The listed actions, as JSON. */
+  #actions = "";
 
   constructor(course) {
     this.#course = course;
@@ -118,7 +119,7 @@ class PlayerView {
       }
     };
     byId("choices").onclick = runWithIndex("choose");
-    byId("actions").onclick = runWithIndex("act");
+    byId("act").onclick = () => course.run("act", { index: byId("actions").selectedIndex });
     byId("node").onchange = runWithIndex("select");
     byId("play").onclick = () => course.run("play", { isPlaying: !this.#state.isPlaying });
     byId("speed").onchange = ({ target }) => course.run("speed", { value: Number(target.value) });
@@ -203,7 +204,14 @@ class PlayerView {
   #showLabControls({ nodes, actions }) {
     setItems(byId("node"), "option", nodes);
     setValue(byId("node"), nodes.findIndex((node) => node.isSelected));
-    setItems(byId("actions"), "button", actions);
+    // Replacing equal options would reset the choice.
+    if (this.#actions !== JSON.stringify(actions)) {
+      this.#actions = JSON.stringify(actions);
+      byId("actions").replaceChildren(...actions.flatMap(({ title, texts }) => {
+        const options = texts.map((text) => new Option(text));
+        return title ? makeElement("optgroup", { label: title }, ...options) : options;
+      }));
+    }
     byId("lesson-progress").value = 0;
   }
 

@@ -232,7 +232,7 @@ class Course(unittest.TestCase):
             self.set_parameters("#lab-parameters", 1, {"nodes": 13})
             self.assertEqual(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 0)
             Select(self.find("#node")).select_by_visible_text("n11")
-            self.find("#actions button").click()
+            self.find("#act").click()
             self.assertIn("n11 crashes", self.find("#caption").text)
             self.assertGreater(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 100)
             Select(self.find("#speed")).select_by_value("5")

@@ -1,9 +1,6 @@
 #pragma once
 
 #include <QMenu>
-#include <functional>
-
-#include "engine/sim/cluster/fault.h"
 
 namespace swimscope::gui {
 
@@ -18,13 +15,6 @@ public:
 
 private:
     void rebuild();
-    void addProcessActions(sim::HostId host);
-    void addNetworkActions(sim::HostId host);
-    void addMessageActions(sim::HostId host);
-    void addFault(QMenu& menu, const sim::Fault& fault);
-    /// Adds a submenu with one action for each node other than `host`.
-    void addPeerMenu(const QString& title, sim::HostId host,
-                     const std::function<sim::Fault(sim::HostId peer)>& makeFault);
 
     PlayerDriver& m_driver;
 };

@@ -42,11 +42,12 @@ TEST_F(CourseRequests, ListsAnInvalidLessonAndReportsItsLine) {
 TEST_F(CourseRequests, AppliesAnActionToTheSelectedNode) {
     request({{"command", "openLab"}});
     request({{"command", "select"}, {"index", 2}});
-    EXPECT_EQ(draw().at("lab/actions").children.at(0).at("text").text, "Kill n3");
+    EXPECT_EQ(draw().at("lab/actions").children.at(0).at("texts").children.at(0).text, "Kill n3");
     request({{"command", "act"}, {"index", 0}});
     const json::Value view = draw();
     EXPECT_TRUE(view.at("prompt/text").text.starts_with("n3 crashes"));
-    EXPECT_EQ(view.at("lab/actions").children.at(0).at("isEnabled").text, "false");
+    EXPECT_EQ(view.at("lab/actions").children.at(0).at("texts").children.at(0).text, "Restart n3");
+    EXPECT_NE(json::write(view.at("lab/actions")).find("Cut link n3–n1"), std::string::npos);
     EXPECT_NE(json::write(view.at("picture")).find(R"("process":"killed")"), std::string::npos);
 }
 
