@@ -151,6 +151,7 @@ json::Value Course::start(const json::Value& request) {
             makeObject({{"id", lab::kExperimentKeywords[experiments.size()]},
                         {"title", m_catalog.translate(info.title)},
                         {"method", m_catalog.translate(info.method)},
+                        {"assignment", m_catalog.translate(info.assignment)},
                         {"result", m_catalog.translate(info.resultLabel)},
                         {"parameter", m_catalog.translate(info.parameterLabel)}}));
     }

@@ -312,11 +312,12 @@ class ExperimentView {
   }
 
   open(index) {
-    const { id, title, method, parameter, result } = this.#course.contents.experiments[index];
+    const { id, title, method, assignment, parameter, result } = this.#course.contents.experiments[index];
     this.#course.request("startExperiment", { index, settings: this.#course.parameters.settings });
     this.#phase = "running";
     setText(byId("experiment-title"), title);
     setText(byId("method"), method);
+    setText(byId("assignment"), assignment);
     setText(byId("quantity"), result);
     setText(byId("parameter"), parameter);
     byId("export").download = `${id}.csv`;

@@ -8,6 +8,7 @@
 #include "engine/cli/commands/subcommands.h"
 #include "engine/cli/simulation/simulate_report.h"
 #include "engine/cli/terminal/progress_bar.h"
+#include "engine/lab/lesson/lesson_check.h"
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/limits.h"
@@ -107,6 +108,9 @@ int runScript(const SimulateOptions& options, int output, int errors) {
     result.problems = base::english(player.failures());
     if (const auto staged = lab::stageLesson(*lesson); !staged && result.problems.empty()) {
         result.problems.push_back(staged.error().phrase().english());
+    }
+    if (result.problems.empty()) {
+        result.problems = base::english(lab::findLessonMistakes(*lesson));
     }
     return exitCodeAfterWrite(
         writeText(output, options.json ? resultJson(result) : resultText(result)), errors,

@@ -17,6 +17,8 @@ struct ExperimentInfo {
     base::Phrase title;
     /// One sentence about what is measured.
     base::Phrase method;
+    /// A task for a student, without its answer.
+    base::Phrase assignment;
     /// The axes, with their units.
     base::Phrase parameterLabel;
     base::Phrase resultLabel;

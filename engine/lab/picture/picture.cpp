@@ -142,6 +142,15 @@ private:
             const bool isShared = std::ranges::count_if(paths, hasSameCenter) > 1;
             add(shape::BrokenLink{path, isShared ? 0.3 : 0.5});
         }
+        // An arrow beside a one-way cut shows the direction that still works.
+        for (const auto& [from, to] : cuts) {
+            if (!cuts.contains({to, from})) {
+                const Segment open = m_layout.findPath(to, from);
+                const Point shift = open.offset().normal().withLength(16);
+                add(shape::Arrow{{open.pointAt(0.3) + shift, open.pointAt(0.7) + shift},
+                                 Color::StrongBorder, 1.5});
+            }
+        }
     }
 
     /// Adds a line from the center outward between neighbors that are in different groups.
@@ -254,6 +263,9 @@ private:
             if (isLost(packet)) {
                 const double length = std::max((position - path.from).length() - 12, 1.0);
                 path.to = path.from + path.offset().withLength(length);
+            } else if (packet.lostAt && m_scene.network.cuts().contains({packet.from, packet.to})) {
+                // A whole arrow would contradict the cut.
+                path.to = path.center() - path.offset().withLength(12);
             }
             add(shape::Arrow{path, m_labels.classifyPacket(packet), 3});
         }

@@ -133,7 +133,7 @@ std::string nameAction(const sim::Fault& fault, const Scene& scene,
 base::Phrase nameProtocol(sim::Protocol protocol) {
     switch (protocol) {
         case sim::Protocol::Swim:
-            return base::phrase("SWIM paper");
+            return base::phrase("SWIM subset");
         case sim::Protocol::Memberlist:
             return base::phrase("memberlist");
         case sim::Protocol::Lifeguard:

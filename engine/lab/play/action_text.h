@@ -13,7 +13,7 @@ namespace swimscope::lab {
 std::string nameAction(const sim::Fault& fault, const Scene& scene,
                        const TranslateFunction& translate);
 
-/// Returns "SWIM paper", "memberlist" or "memberlist with Lifeguard".
+/// Returns "SWIM subset", "memberlist" or "memberlist with Lifeguard".
 base::Phrase nameProtocol(sim::Protocol protocol);
 
 }  // namespace swimscope::lab

@@ -78,6 +78,11 @@ std::vector<FreeLabParameter> listFreeLabParameters(const FreeLabSettings& setti
     cluster.seed = 1;
     cluster.protocol = settings.protocol;
     cluster.node = swim::Options::preset(settings.timing);
+    // Without gossip packets and push/pulls, a refutation with memberlist's four transmissions
+    // often misses a node, and then no suspicion timeout is long enough.
+    if (settings.protocol == sim::Protocol::Swim) {
+        cluster.node.retransmitMult = 10;
+    }
     return listClusterParameters(cluster);
 }
 

@@ -259,10 +259,11 @@ void Player::goBack() {
 }
 
 base::Status Player::choose(std::size_t index) {
+    const bool acceptsAction = isExerciseOpen() && !m_playback.run().hasMistake();
     if (isQuestionOpen() && index < currentStep().choices.size()) {
         m_answer = currentStep().choices[index].isCorrect ? Answer::Correct : Answer::Incorrect;
         notify();
-    } else if (isExerciseOpen() && index < m_lesson->exercise->offers.size()) {
+    } else if (acceptsAction && index < m_lesson->exercise->offers.size()) {
         if (auto status = m_playback.apply(m_lesson->exercise->offers[index].fault); !status) {
             return status;
         }
@@ -402,6 +403,10 @@ Prompt Player::promptForExercise(const Locale& locale) const {
                                                           : base::phrase("Not solved"));
         prompt.tone = result->isSolved ? Prompt::Tone::Success : Prompt::Tone::Failure;
         prompt.detail = locale.localize(result->explanation);
+        return prompt;
+    }
+    if (run.hasMistake()) {
+        prompt.detail = locale.translate(base::phrase("Watch the cluster."));
         return prompt;
     }
     for (const Exercise::Offer& offer : exercise.offers) {

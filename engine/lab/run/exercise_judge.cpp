@@ -25,15 +25,16 @@ void ExerciseJudge::handleAction(const sim::Fault& fault) {
     if (m_cluster.now() < m_start) {
         return;
     }
-    m_hasAction = true;
     const std::string text = sim::formatFault(fault, sim::defaultHostName);
     for (const Exercise::Offer& offer : m_exercise.offers) {
         if (!m_mistake && offer.rejectAfter &&
             sim::formatFault(offer.fault, sim::defaultHostName) == text) {
             m_mistake = &offer;
             m_rejectAt = m_cluster.now() + *offer.rejectAfter;
+            m_startsWithMistake = !m_hasAction;
         }
     }
+    m_hasAction = true;
 }
 
 bool ExerciseJudge::isTrue(const sim::ScriptAssertion& assertion) const {
@@ -44,7 +45,9 @@ void ExerciseJudge::update() {
     if (m_result || !m_hasAction) {
         return;
     }
-    if (m_mistake) {
+    const bool hasReachedGoals =
+        std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); });
+    if (m_mistake && (m_startsWithMistake || !hasReachedGoals)) {
         if (m_cluster.now() >= m_rejectAt) {
             m_result = ExerciseResult{/*isSolved=*/false, m_mistake->explanation};
         }
@@ -56,7 +59,7 @@ void ExerciseJudge::update() {
             return;
         }
     }
-    if (std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); })) {
+    if (hasReachedGoals) {
         m_result = ExerciseResult{/*isSolved=*/true, m_exercise.explanation};
     }
 }

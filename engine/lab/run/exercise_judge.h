@@ -17,8 +17,8 @@ struct ExerciseResult {
 ///
 /// - The exercise starts at the end of the script. Assertions about the past ignore earlier events.
 /// - There is no result before the student's first action, and the first result is final.
-/// - A wrong action is rejected after its delay, whatever happens in between. The student can
-///   therefore neither repair it nor succeed by luck.
+/// - A wrong action is rejected after its delay, and the student gets no further action. As the
+///   first action, it cannot succeed by luck. An earlier action can still reach the goals.
 /// - Otherwise, a failure condition rejects the answer, and the exercise is solved when all goals
 ///   are true at the same instant.
 class ExerciseJudge final : private sim::RunListener {
@@ -30,6 +30,7 @@ public:
     ExerciseJudge& operator=(const ExerciseJudge&) = delete;
 
     void handleAction(const sim::Fault& fault);
+    bool hasMistake() const { return m_mistake != nullptr; }
     /// Call this after all events of an instant, and after each action.
     void update();
     const std::optional<ExerciseResult>& result() const { return m_result; }
@@ -43,6 +44,7 @@ private:
     const base::Instant m_start;
     sim::AssertionHistory m_history;
     bool m_hasAction = false;
+    bool m_startsWithMistake = false;
     /// The first wrong action, and the time of its rejection.
     const Exercise::Offer* m_mistake = nullptr;
     base::Instant m_rejectAt{};

@@ -55,6 +55,8 @@ public:
     std::vector<base::Phrase> problems() const;
     /// Returns nullopt while the exercise is open, or if there is none.
     std::optional<ExerciseResult> exerciseResult() const;
+    /// Returns true after a wrong action of the exercise.
+    bool hasMistake() const { return m_judge && m_judge->hasMistake(); }
 
 private:
     void finishInstant(base::Instant instant);

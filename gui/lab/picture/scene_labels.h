@@ -18,7 +18,7 @@ class SceneLabels {
     Q_DECLARE_TR_FUNCTIONS(SceneLabels)
 
 public:
-    /// Returns "SWIM paper", "memberlist" or "memberlist with Lifeguard".
+    /// Returns "SWIM subset", "memberlist" or "memberlist with Lifeguard".
     static QString nameProtocol(sim::Protocol protocol);
     /// Returns a time or a duration, such as "2.5 s".
     static QString formatSeconds(base::Duration time, int decimals = 1);

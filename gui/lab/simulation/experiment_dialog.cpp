@@ -20,7 +20,7 @@ ExperimentDialog::ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterO
     setObjectName(QStringLiteral("experimentDialog"));
     setWindowTitle(translatePhrase(info.title));
     QLabel* method = makeParagraph(this, QStringLiteral("experimentMethod"));
-    method->setText(translatePhrase(info.method));
+    method->setText(translatePhrase(info.method) + u'\n' + translatePhrase(info.assignment));
     QLabel* parameters =
         makeParagraph(this, QStringLiteral("experimentParameters"), FontRole::Small, "secondary");
     parameters->setText(QString::fromStdString(m_experiment.describeParameters(translateToUtf8)));

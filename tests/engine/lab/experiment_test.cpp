@@ -40,12 +40,20 @@ TEST_P(Assignment, SixteenTimesAsManyNodesTakeAboutTwiceAsLong) {
     EXPECT_NEAR(times.at(128) / times.at(8), 2, 0.5);
 }
 
-TEST_P(Assignment, IndirectProbesPreventMostFalsePositivesAtTenPercentLoss) {
+TEST_P(Assignment, IndirectProbesPreventMostFalsePositivesAtTwentyPercentLoss) {
     const auto indirect = measure(ExperimentKind::FalsePositives);
     const auto direct = measure(ExperimentKind::FalsePositives, "option indirectChecks 0\n");
     EXPECT_EQ(direct.at(0), 0);
-    EXPECT_LT(indirect.at(10), 1);
-    EXPECT_GT(direct.at(10), 4);
+    EXPECT_LT(indirect.at(20), 2);
+    EXPECT_GT(direct.at(20), 10);
+}
+
+TEST_P(Assignment, ALongerSuspicionTimeoutPreventsFalsePositives) {
+    const auto measureWith = [this](const std::string& multiplier) {
+        return measure(ExperimentKind::FalsePositives, "option suspicionMult " + multiplier + "\n").at(20);
+    };
+    EXPECT_GT(measureWith("2"), 10);
+    EXPECT_LT(measureWith("8"), 1);
 }
 
 TEST_P(Assignment, EachStepOfSuspicionMultAddsOneProbeInterval) {

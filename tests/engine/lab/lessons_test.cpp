@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/lab/lesson/lesson_check.h"
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/play/action_text.h"
 #include "engine/lab/play/player.h"
@@ -108,6 +109,36 @@ TEST_P(CourseLesson, SolutionUsesOfferedActionsAndWorksAtAnyTime) {
     for (const base::Duration delay : kDelays) {
         const auto result = attempt(exercise.solution, delay);
         EXPECT_TRUE(result && result->isSolved) << base::toSeconds(delay) << " s";
+    }
+}
+
+TEST_P(CourseLesson, TheCheckFindsEachMistakeOfAnAuthor) {
+    EXPECT_EQ(base::english(findLessonMistakes(lesson)), std::vector<std::string>());
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        if (!lesson.steps[i].choices.empty()) {
+            Lesson broken = lesson;
+            broken.exercise.reset();
+            std::erase_if(broken.steps[i].choices, [](const auto& each) { return each.isCorrect; });
+            EXPECT_EQ(findLessonMistakes(broken).size(), 1u);
+        }
+    }
+    if (lesson.exercise) {
+        lesson.exercise->solution = {{exerciseStart(), sim::SetMeta{1, {}}}};
+        EXPECT_EQ(findLessonMistakes(lesson).size(), 2u) << "neither offered nor a solution";
+    }
+}
+
+TEST_P(CourseLesson, AWrongChoiceEndsTheChoices) {
+    for (std::size_t i = 0; lesson.exercise && i < lesson.exercise->offers.size(); ++i) {
+        Player player;
+        player.openLesson(lesson);
+        player.showExercise();
+        ASSERT_TRUE(player.choose(i));
+        if (lesson.exercise->offers[i].rejectAfter) {
+            EXPECT_TRUE(player.prompt(kEnglishLocale).choices.empty());
+            ASSERT_TRUE(player.choose(0));
+            EXPECT_EQ(player.playback().run().actions().size(), 1u);
+        }
     }
 }
 

@@ -497,7 +497,7 @@ private Q_SLOTS:
     }
 
     void protocolChoiceRepeatsTheRun() {
-        QCOMPARE(m_lab->find<QComboBox>("labProtocol").currentText(), "SWIM paper");
+        QCOMPARE(m_lab->find<QComboBox>("labProtocol").currentText(), "SWIM subset");
         QVERIFY(m_lab->act("Slow n1 down by 3.0 s"));
         QVERIFY(m_lab->runFor(20s));
         const base::Instant now = cluster().now();

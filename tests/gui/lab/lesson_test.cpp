@@ -116,7 +116,7 @@ private Q_SLOTS:
         QVERIFY(list.isVisible());
         m_lab->choose("labLessonList", list.findData(2));
         QCOMPARE(lesson().title, m_lab->library.lessons()[2].lesson.title);
-        QCOMPARE(m_lab->text("labProtocolLabel"), "SWIM paper");
+        QCOMPARE(m_lab->text("labProtocolLabel"), "SWIM subset");
     }
 
     void exercisesContinueThePictureWithLargeChoices() {
