@@ -43,7 +43,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_
 file(READ ${PROJECT_SOURCE_DIR}/README.md text)
 string(REGEX REPLACE ".*```cpp\n([^`]*)```.*" "\\1" body "${text}")
 file(CONFIGURE OUTPUT readme.cpp
-  CONTENT "#include <iostream>\n#include <swimscope/cluster.h>\nint main() {\n@body@}\n")
+  CONTENT "#include <csignal>\n#include <iostream>\n#include <swimscope/cluster.h>\nint main() {\n@body@}\n")
 add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
