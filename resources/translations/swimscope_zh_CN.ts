@@ -1388,8 +1388,8 @@
             <translation>发往 {0} 的 ping 间歇性丢失</translation>
         </message>
         <message>
-            <source>{0} was suspected or marked dead and recovered {1} times</source>
-            <translation>{0} 被怀疑或标记为失效后又恢复，共 {1} 次</translation>
+            <source>{0} was repeatedly suspected or marked dead, and recovered</source>
+            <translation>{0} 多次被怀疑或标记为失效后又恢复</translation>
         </message>
         <message>
             <source>added {0}={1}</source>

@@ -19,7 +19,7 @@ Color entryColor(events::JournalSeverity severity) {
 std::string formatSessionStart(const events::SessionStarted& started) {
     const std::string subject = started.name.empty() ? "" : printableName(started.name) + ": ";
     if (!started.name.empty() && started.app == "auto") {
-        return subject + "Checking the cluster before joining at " + started.address.toString();
+        return subject + "Checking the cluster before joining";
     }
     return subject + "Started; listening on " + started.address.toString() + " (application " +
            printable(started.app) + (started.encrypted ? ", encrypted)" : ")");

@@ -327,8 +327,8 @@ private:
             const auto suspecters =
                 m_observed.store.suspicions.refutedSuspicionOrigins(status.name());
             addSymptom(Fact::RepeatedRefutes,
-                       phrase("{0} was suspected or marked dead and recovered {1} times",
-                              status.name(), countRecoveries(status, m_snapshot.now())),
+                       phrase("{0} was repeatedly suspected or marked dead, and recovered",
+                              status.name()),
                        recoveries.front(),
                        suspecters.size() == 1 ? *suspecters.begin() : std::string());
             m_symptoms.back().lastSampleAt = recoveries.back();

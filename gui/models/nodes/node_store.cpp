@@ -204,7 +204,11 @@ void NodeStore::applyStatus(const events::StatusUpdate& event) {
     if (hasRaftAnswers(before.get()) || hasRaftAnswers(m_status.get())) {
         updateRaftRoles();
     }
-    if (m_status->arePingsStopped) {
+    const bool isUdpUnchecked = std::ranges::any_of(m_status->checks, [](const auto& check) {
+        using diagnosis::Check;
+        return check.kind == Check::Kind::Udp && check.state == Check::State::NotChecked;
+    });
+    if (m_status->arePingsStopped || isUdpUnchecked) {
         markRttsAsOld();
     }
     updateConnectionLoss();

@@ -193,9 +193,11 @@ QString MessageInspector::describeOrigin() const {
     if (m_message->origin().empty()) {
         return tr("Received at %1").arg(time);
     }
-    // The sender of a UDP packet can be a relay.
-    const bool isAuthor =
-        !m_message->header->author.empty() || m_message->delivery == events::Delivery::Reliable;
+    // The sender of a UDP packet can be a relay, and a TCP connection identifies only a host.
+    const bool isAuthor = !m_message->header->author.empty();
+    if (!isAuthor && m_message->delivery == events::Delivery::Reliable) {
+        return tr("From the host of %1 at %2").arg(m_console.nodeLabel(m_message->origin()), time);
+    }
     return (isAuthor ? tr("From %1 at %2") : tr("First seen from %1 at %2"))
         .arg(m_console.nodeLabel(m_message->origin()), time);
 }
