@@ -328,7 +328,8 @@ json::Value Course::describeLab(const lab::SceneLayout& layout) const {
         for (const sim::Fault& fault : group.actions) {
             texts.push_back(lab::nameAction(fault, scene, m_locale.translate));
         }
-        actions.push_back(makeObject({{"title", m_catalog.translate(group.title)}, {"texts", texts}}));
+        actions.push_back(
+            makeObject({{"title", m_catalog.translate(group.title)}, {"texts", texts}}));
     }
     return makeObject({{"nodes", nodes}, {"actions", actions}});
 }

@@ -8894,10 +8894,6 @@
             <translation>将 {0} 的元数据设为“{1}”</translation>
         </message>
         <message>
-            <source>SWIM paper</source>
-            <translation>SWIM 论文</translation>
-        </message>
-        <message>
             <source>memberlist</source>
             <translation>memberlist</translation>
         </message>
@@ -9614,6 +9610,78 @@
         <message>
             <source>No join address is usable. To check that the agent is in the right cluster, give the address of a peer.</source>
             <translation>没有可用的加入地址。要检查该 agent 是否在正确的集群中，请提供另一个节点的地址。</translation>
+        </message>
+        <message>
+            <source>Action</source>
+            <translation>操作</translation>
+        </message>
+        <message>
+            <source>Apply</source>
+            <translation>执行</translation>
+        </message>
+        <message>
+            <source>Predict the factor by which an update slows down from 8 to 128 nodes, and then measure it.</source>
+            <translation>请预测集群从 8 个节点增长到 128 个节点时更新会慢多少倍，然后实际测量。</translation>
+        </message>
+        <message>
+            <source>Measure the false positives at 20% loss. Repeat with IndirectChecks 0, and explain the difference.</source>
+            <translation>请测量丢包 20% 时的误报次数，再把 IndirectChecks 设为 0 重新测量，并解释差异。</translation>
+        </message>
+        <message>
+            <source>Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval of 2 s.</source>
+            <translation>请测量 SuspicionMult 每增加 1 会增加多少时间，再把 ProbeInterval 设为 2 秒重新测量。</translation>
+        </message>
+        <message>
+            <source>line {0}: expected one correct choice</source>
+            <translation>第 {0} 行：应有且只有一个正确选项</translation>
+        </message>
+        <message>
+            <source>the exercise does not offer &quot;{0}&quot;, which its solution uses</source>
+            <translation>解答用到了“{0}”，但练习没有提供该操作</translation>
+        </message>
+        <message>
+            <source>the solution does not solve the exercise</source>
+            <translation>解答无法完成练习</translation>
+        </message>
+        <message>
+            <source>Slow down</source>
+            <translation>减速</translation>
+        </message>
+        <message>
+            <source>Join a node</source>
+            <translation>加入节点</translation>
+        </message>
+        <message>
+            <source>Cut a link</source>
+            <translation>切断链路</translation>
+        </message>
+        <message>
+            <source>Partition the network</source>
+            <translation>制造分区</translation>
+        </message>
+        <message>
+            <source>Set packet loss</source>
+            <translation>设置丢包</translation>
+        </message>
+        <message>
+            <source>Set latency</source>
+            <translation>设置延迟</translation>
+        </message>
+        <message>
+            <source>Send over UDP</source>
+            <translation>通过 UDP 发送</translation>
+        </message>
+        <message>
+            <source>Send over TCP</source>
+            <translation>通过 TCP 发送</translation>
+        </message>
+        <message>
+            <source>SWIM subset</source>
+            <translation>SWIM 子集</translation>
+        </message>
+        <message>
+            <source>Watch the cluster.</source>
+            <translation>请观察集群。</translation>
         </message>
     </context>
     <context>
@@ -13287,6 +13355,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Copy command</source>
             <translation>复制命令</translation>
         </message>
+        <message>
+            <source>From the host of %1 at %2</source>
+            <translation>来自 %1 所在的主机，%2</translation>
+        </message>
     </context>
     <context>
         <name>MetadataDialog</name>
@@ -14657,41 +14729,6 @@ Samples: %4 (latest %5 ago)</source>
         </message>
     </context>
     <context>
-        <name>ActionMenu</name>
-        <message>
-            <source>Slow down</source>
-            <translation>减速</translation>
-        </message>
-        <message>
-            <source>Join</source>
-            <translation>加入</translation>
-        </message>
-        <message>
-            <source>Cut a link</source>
-            <translation>切断链路</translation>
-        </message>
-        <message>
-            <source>Partition</source>
-            <translation>分区</translation>
-        </message>
-        <message>
-            <source>Packet loss</source>
-            <translation>丢包</translation>
-        </message>
-        <message>
-            <source>Latency</source>
-            <translation>延迟</translation>
-        </message>
-        <message>
-            <source>Send over UDP</source>
-            <translation>通过 UDP 发送</translation>
-        </message>
-        <message>
-            <source>Send over TCP</source>
-            <translation>通过 TCP 发送</translation>
-        </message>
-    </context>
-    <context>
         <name>FileDialogs</name>
         <message>
             <source>Cannot write %1: %2</source>
@@ -14715,10 +14752,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Undo</source>
             <translation>撤销</translation>
-        </message>
-        <message>
-            <source>Compare protocols…</source>
-            <translation>比较协议…</translation>
         </message>
         <message>
             <source>Time</source>
@@ -15094,53 +15127,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>“%1” reached %2 of %3 nodes in %4</source>
             <translation>“%1”在 %4 内到达了 %3 个节点中的 %2 个</translation>
-        </message>
-    </context>
-    <context>
-        <name>ProtocolComparisonDialog</name>
-        <message>
-            <source>Compare protocols</source>
-            <translation>比较协议</translation>
-        </message>
-        <message>
-            <source>Repeating the run with each protocol…</source>
-            <translation>正在用每种协议重复本次运行…</translation>
-        </message>
-        <message>
-            <source>Suspicions</source>
-            <translation>怀疑</translation>
-        </message>
-        <message>
-            <source>Running nodes declared dead</source>
-            <translation>运行中的节点被判定失效</translation>
-        </message>
-        <message>
-            <source>Time from crash to dead (median)</source>
-            <translation>从崩溃到失效的用时（中位数）</translation>
-        </message>
-        <message>
-            <source>Packets</source>
-            <translation>数据包</translation>
-        </message>
-        <message>
-            <source>The first %1 of this run, with the same faults at the same times:</source>
-            <translation>本次运行的前 %1，故障及其发生时间均相同：</translation>
-        </message>
-        <message>
-            <source>Healthy nodes declared dead</source>
-            <translation>正常节点被判定失效</translation>
-        </message>
-        <message>
-            <source>A suspicion or death counts once for each node that lists it. A healthy node is a running node without any fault. A dropped packet applies only to the current protocol.</source>
-            <translation>每个列出某次怀疑或失效的节点各计一次。正常节点是指没有任何故障的运行中节点。丢弃的数据包只对当前协议生效。</translation>
-        </message>
-        <message>
-            <source>none detected</source>
-            <translation>未检测到</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
         </message>
     </context>
     <context>

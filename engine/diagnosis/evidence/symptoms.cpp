@@ -326,11 +326,10 @@ private:
         if (std::ssize(recoveries) >= kFlapThreshold) {
             const auto suspecters =
                 m_observed.store.suspicions.refutedSuspicionOrigins(status.name());
-            addSymptom(Fact::RepeatedRefutes,
-                       phrase("{0} was repeatedly suspected or marked dead, and recovered",
-                              status.name()),
-                       recoveries.front(),
-                       suspecters.size() == 1 ? *suspecters.begin() : std::string());
+            addSymptom(
+                Fact::RepeatedRefutes,
+                phrase("{0} was repeatedly suspected or marked dead, and recovered", status.name()),
+                recoveries.front(), suspecters.size() == 1 ? *suspecters.begin() : std::string());
             m_symptoms.back().lastSampleAt = recoveries.back();
         }
     }

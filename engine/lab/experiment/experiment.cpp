@@ -43,7 +43,8 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
                 phrase("Spread time by cluster size"),
                 phrase(
                     "The time until 90% of the other nodes have a change of one node's metadata."),
-                phrase("Predict the factor by which an update slows down from 8 to 128 nodes, and then measure it."),
+                phrase("Predict the factor by which an update slows down from 8 to 128 nodes, and "
+                       "then measure it."),
                 phrase("Nodes"),
                 phrase("Spread time (s)"),
                 "nodes,seed,spread_time_s",
@@ -52,7 +53,8 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
             return {phrase("False positives by packet loss"),
                     phrase("How often a running node is declared dead in {0} protocol periods.",
                            kTrialLength),
-                    phrase("Measure the false positives at 20% loss. Repeat with IndirectChecks 0, and explain the difference."),
+                    phrase("Measure the false positives at 20% loss. Repeat with IndirectChecks 0, "
+                           "and explain the difference."),
                     phrase("Packet loss (%)"),
                     phrase("False positives"),
                     "loss_percent,seed,false_positives",
@@ -63,7 +65,8 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
     }
     return {phrase("Detection time by SuspicionMult"),
             phrase("The time from a crash until the first node declares the crashed node dead."),
-            phrase("Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval of 2 s."),
+            phrase("Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval "
+                   "of 2 s."),
             base::verbatim("SuspicionMult"),
             phrase("Detection time (s)"),
             "suspicion_mult,seed,detection_time_s",

@@ -37,7 +37,8 @@ std::vector<base::Phrase> findLessonMistakes(const Lesson& lesson) {
     };
     for (const Action& action : lesson.exercise->solution) {
         if (std::ranges::count(lesson.exercise->offers, format(action), format) == 0) {
-            mistakes.push_back(base::phrase("the exercise does not offer \"{0}\", which its solution uses", format(action)));
+            mistakes.push_back(base::phrase(
+                "the exercise does not offer \"{0}\", which its solution uses", format(action)));
         }
     }
     if (!isSolvedBySolution(lesson)) {

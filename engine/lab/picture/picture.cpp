@@ -148,7 +148,8 @@ private:
                 const Segment open = m_layout.findPath(to, from);
                 const Point shift = open.offset().normal().withLength(16);
                 add(shape::Arrow{{open.pointAt(0.3) + shift, open.pointAt(0.7) + shift},
-                                 Color::StrongBorder, 1.5});
+                                 Color::StrongBorder,
+                                 1.5});
             }
         }
     }

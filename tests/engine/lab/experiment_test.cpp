@@ -50,7 +50,8 @@ TEST_P(Assignment, IndirectProbesPreventMostFalsePositivesAtTwentyPercentLoss) {
 
 TEST_P(Assignment, ALongerSuspicionTimeoutPreventsFalsePositives) {
     const auto measureWith = [this](const std::string& multiplier) {
-        return measure(ExperimentKind::FalsePositives, "option suspicionMult " + multiplier + "\n").at(20);
+        return measure(ExperimentKind::FalsePositives, "option suspicionMult " + multiplier + "\n")
+            .at(20);
     };
     EXPECT_GT(measureWith("2"), 10);
     EXPECT_LT(measureWith("8"), 1);
