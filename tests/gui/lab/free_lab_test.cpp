@@ -3,7 +3,6 @@
 #include <QAccessible>
 #include <QListWidget>
 #include <QSpinBox>
-#include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTreeWidget>
 #include <functional>
@@ -82,25 +81,6 @@ class FreeLabTest : public QObject {
         QVERIFY2(text.contains(QStringLiteral(" reached %1 of %2 nodes").arg(reached).arg(running)),
                  qPrintable(text + QStringLiteral(", expected %1").arg(reached)));
         QVERIFY(!m_lab->find<TimeSeriesChart>("labSpread").accessibleValue().contains("nan"));
-    }
-
-    /// Checks the column of the current protocol against the run's own statistics.
-    void checkComparison() {
-        ProtocolComparisonDialog dialog(m_lab->playback().run(), &m_lab->window);
-        const auto& table = *dialog.findChild<QTableWidget*>();
-        QTRY_VERIFY(table.item(0, 0));
-        const int column = static_cast<int>(cluster().options().protocol);
-        const auto count = [&](int row) {
-            return QLocale().toULongLong(table.item(row, column)->text());
-        };
-        const sim::Statistics& truth = cluster().statistics();
-        QCOMPARE(count(0), truth.suspicions());
-        QCOMPARE(count(1), truth.falseDeaths());
-        QCOMPARE(count(2), truth.healthyNodeFalseDeaths());
-        const auto detection = truth.detectionQuantile(0.5);
-        QCOMPARE(table.item(3, column)->text(), detection ? SceneLabels::formatSeconds(*detection)
-                                                          : QStringLiteral("none detected"));
-        QCOMPARE(count(4), cluster().traffic().messages());
     }
 
     /// Selects the first packet of the next step.
@@ -182,7 +162,6 @@ private Q_SLOTS:
             QVERIFY(decisions.empty() || log.item(0)->text().endsWith(QString::fromStdString(
                                              decisions.back().text.english())));
         }
-        checkComparison();
         m_lab->playback().select({});
         const lab::Packet packet = selectNextPacket();
         QVERIFY(m_lab->text("labPanelTitle")

@@ -174,6 +174,8 @@ private Q_SLOTS:
     }
 
     void clipsNoRowAndFollowsAfterAClickOnTheTopRow() {
+        // The composer takes its final height once the window is shown.
+        QVERIFY(QTest::qWaitForWindowExposed(m_view.get()));
         EventBuilder builder;
         for (const int height : {240, 251, 233}) {
             m_view->resize(939, height);
