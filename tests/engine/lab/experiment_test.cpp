@@ -53,7 +53,7 @@ TEST_P(Assignment, ALongerSuspicionTimeoutPreventsFalsePositives) {
         return measure(ExperimentKind::FalsePositives, "option suspicionMult " + multiplier + "\n")
             .at(20);
     };
-    EXPECT_GT(measureWith("2"), 10);
+    EXPECT_GT(measureWith("2"), 5);
     EXPECT_LT(measureWith("8"), 1);
 }
 

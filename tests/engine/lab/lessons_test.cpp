@@ -123,8 +123,14 @@ TEST_P(CourseLesson, TheCheckFindsEachMistakeOfAnAuthor) {
         }
     }
     if (lesson.exercise) {
-        lesson.exercise->solution = {{exerciseStart(), sim::SetMeta{1, {}}}};
-        EXPECT_EQ(findLessonMistakes(lesson).size(), 2u) << "neither offered nor a solution";
+        Exercise& exercise = *lesson.exercise;
+        const auto wrong = std::ranges::find_if(
+            exercise.offers, [](const auto& offer) { return offer.rejectAfter.has_value(); });
+        exercise.solution = {{exerciseStart(), wrong->fault}};
+        EXPECT_EQ(findLessonMistakes(lesson).size(), 1u) << "offered, but no solution";
+        exercise.offers = {*wrong};
+        exercise.solution.push_back({exerciseStart(), sim::SetMeta{1, {}}});
+        EXPECT_EQ(findLessonMistakes(lesson).size(), 2u) << "not offered either";
     }
 }
 
