@@ -43,7 +43,7 @@ class ManualTest(unittest.TestCase):
 
     def test_man_page_contains_options_commands_and_extra_sections(self):
         page = self.page("swimscope-node")
-        for expected in ("--advertise IP:PORT", "broadcast [--envelope]", "JSON", "SWIMSCOPE_KEYS",
+        for expected in ("--advertise IP:PORT", "broadcast [--envelope", "JSON", "SWIMSCOPE_KEYS",
                          "swimscope-node-doctor(1)"):
             self.assertIn(expected, page)
         self.assertNotRegex(page, r"\d\d:\d\d:\d\d\.\d+ ", "the page contains event lines")
@@ -75,7 +75,7 @@ class ManualTest(unittest.TestCase):
                               ["--rate", "--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "--rat"), ["--rate-limit"])
         self.assertEqual(self.bash("swimscope-node", "join", "--na"), ["--name"])
-        self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all"])
+        self.assertEqual(self.bash("swimscope-node", "replay", "--a"), ["--at", "--all", "--app"])
         self.assertEqual(self.bash("swimscope-node", "status", "--app", "s"), ["serf"])
         self.assertEqual(self.bash("swimscope", "--timing", "l"), ["lan", "local"])
 

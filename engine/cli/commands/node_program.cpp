@@ -113,6 +113,8 @@ private:
     std::optional<session::ConsoleLine> m_waiting;
     base::Instant m_waitDeadline{};
     bool m_hasStarted = false;
+    /// True if a command of the script has reached that deadline.
+    bool m_hasGivenUp = false;
     /// The reason why the first failed command failed. Empty if none has.
     std::string m_firstFailure;
     /// The last state of a join through seeds that has not succeeded yet.
@@ -174,6 +176,7 @@ std::vector<std::string> NodeProgram::listNodeNames() const {
 void NodeProgram::resumeScript() {
     if (m_waiting && m_loop.now() >= m_waitDeadline) {
         m_gate.giveUp();
+        m_hasGivenUp = true;
     }
     if (m_waiting && !mustWait(*m_waiting)) {
         m_loop.wake();
@@ -202,10 +205,12 @@ void NodeProgram::execute(session::ConsoleLine line) {
 }
 
 void NodeProgram::concludeScript() {
-    if (m_joinObstacle) {
+    using Kind = events::ConnectionState::Kind;
+    // A join that is still in progress has failed only if a command has waited for it in vain.
+    if (m_joinObstacle && (m_hasGivenUp || m_joinObstacle->kind == Kind::Refused)) {
         printError(m_stdio.errors, "Cannot join: " + m_joinObstacle->text.english());
-        const bool hasResponse = m_joinObstacle->kind == events::ConnectionState::Kind::Refused ||
-                                 m_joinObstacle->kind == events::ConnectionState::Kind::Joining;
+        const bool hasResponse =
+            m_joinObstacle->kind == Kind::Refused || m_joinObstacle->kind == Kind::Joining;
         m_exitCode = hasResponse ? 1 : kExitUnreachable;
     } else if (!m_firstFailure.empty()) {
         printError(m_stdio.errors, "A command failed: " + m_firstFailure);
