@@ -376,9 +376,13 @@ class ParameterDialog {
     byId("parameters").close();
   }
 
-  /** Omits the disabled fields, which the browser does not validate. */
+  /**
+   * Omits the disabled fields, which the browser does not validate, and those with their default,
+   * which can depend on the protocol.
+   */
   #read() {
-    const fields = [...new FormData(byId("parameter-form"))];
+    const form = byId("parameter-form");
+    const fields = [...new FormData(form)].filter(([key, value]) => value !== form.elements[key].placeholder);
     return {
       protocol: Number(byId("protocols").value),
       values: Object.fromEntries(fields.map(([key, value]) => [key, Number(value)])),
@@ -393,6 +397,7 @@ class ParameterDialog {
         type: "number",
         required: true,
         name: field.key,
+        placeholder: field.defaultValue,
         min: field.minimum,
         max: field.maximum,
         value: settings.values[field.key] ?? field.defaultValue,

@@ -298,7 +298,9 @@ private Q_SLOTS:
             auto& fanOut = m_lab->find<QSpinBox>("newLabGossipNodes");
             auto& interval = m_lab->find<QSpinBox>("newLabGossipInterval");
             QVERIFY(!fanOut.isEnabled() && !interval.isEnabled());
+            QCOMPARE(m_lab->find<QSpinBox>("newLabRetransmitMult").value(), 10);
             m_lab->choose("newLabProtocol", 1);
+            QCOMPARE(m_lab->find<QSpinBox>("newLabRetransmitMult").value(), 4);
             QVERIFY(fanOut.isEnabled() && interval.isEnabled());
             m_lab->choose("newLabTiming", 1);
             QCOMPARE(interval.value(), 500);
