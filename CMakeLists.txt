@@ -99,6 +99,10 @@ endif()
 if(SWIMSCOPE_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Svg LinguistTools
     OPTIONAL_COMPONENTS DBus)
+  get_target_property(moc Qt6::moc LOCATION)
+  # Each target sets AUTOMOC_EXECUTABLE, because that property has no default before CMake 3.27.
+  set(moc_wrapper ${PROJECT_BINARY_DIR}/moc-wrapper)
+  configure_file(packaging/moc-wrapper.in ${moc_wrapper} @ONLY)
   add_subdirectory(gui)
 endif()
 foreach(layer ${SWIMSCOPE_NO_UNITY})
