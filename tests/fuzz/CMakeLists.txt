@@ -1,5 +1,5 @@
-# With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. Otherwise they are linked with
-# a small main() that replays the seed inputs as ordinary tests.
+# With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. In every build, fuzz_replay
+# runs their seed inputs as ordinary tests.
 set(fuzz_targets packet stream node poller fetch_response file recording remote capture pcap
   http_response)
 set(packet_needs swimscope_wire)
@@ -13,7 +13,6 @@ set(remote_needs fuzz_front_ends)
 set(capture_needs fuzz_front_ends)
 set(pcap_needs fuzz_front_ends)
 set(http_response_needs swimscope_session)
-set(replay_main ${CMAKE_CURRENT_SOURCE_DIR}/replay_main.cpp)
 
 add_library(fuzz_front_ends STATIC front_ends.cpp)
 target_link_libraries(fuzz_front_ends PUBLIC swimscope_cli)
@@ -29,15 +28,16 @@ add_dependencies(unit_tests front_ends_test)
 add_test(NAME fuzz.front_ends COMMAND front_ends_test)
 set_tests_properties(fuzz.front_ends PROPERTIES LABELS unit TIMEOUT 300)
 
+list(TRANSFORM fuzz_targets APPEND _fuzz.cpp OUTPUT_VARIABLE sources)
+add_executable(fuzz_replay ${sources} replay_main.cpp)
+swimscope_use_one_unit(fuzz_replay fuzz)
+target_link_libraries(fuzz_replay PRIVATE fuzz_front_ends)
+target_compile_definitions(fuzz_replay PRIVATE SWIMSCOPE_VECTORS="${CMAKE_SOURCE_DIR}/tests/vectors")
+add_dependencies(unit_tests fuzz_replay)
 foreach(target ${fuzz_targets})
-  add_executable(${target}_replay ${target}_fuzz.cpp ${replay_main})
-  target_link_libraries(${target}_replay PRIVATE ${${target}_needs})
-  target_compile_definitions(${target}_replay PRIVATE
-    SWIMSCOPE_VECTORS="${CMAKE_SOURCE_DIR}/tests/vectors")
   # Each corpus contains inputs that reach code that the test vectors do not cover.
-  add_dependencies(unit_tests ${target}_replay)
   add_test(NAME fuzz.${target}_replay
-    COMMAND ${target}_replay ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target}.hex)
+    COMMAND fuzz_replay ${target} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target}.hex)
   set_tests_properties(fuzz.${target}_replay PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()
 
@@ -48,6 +48,7 @@ if(SWIMSCOPE_FUZZ)
   foreach(target ${fuzz_targets})
     add_executable(${target}_fuzz ${target}_fuzz.cpp)
     target_link_libraries(${target}_fuzz PRIVATE ${${target}_needs})
+    target_compile_definitions(${target}_fuzz PRIVATE SWIMSCOPE_LIBFUZZER)
     target_compile_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
     target_link_options(${target}_fuzz PRIVATE -fsanitize=fuzzer)
   endforeach()

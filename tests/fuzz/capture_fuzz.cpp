@@ -6,6 +6,7 @@
 #include "engine/events/payload_decoder.h"
 #include "tests/fuzz/front_ends.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 namespace swimscope::fuzz {
 namespace {
@@ -50,7 +51,7 @@ void decodeAsPayload(base::BytesView bytes) {
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(capture) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     fuzz::decodeAsPayload(bytes);

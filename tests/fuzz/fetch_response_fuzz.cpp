@@ -5,6 +5,7 @@
 #include "engine/poller/limits.h"
 #include "engine/products/products.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 /// Fuzzes the poller's decoding of a push/pull response: rows, metadata, tags and the user state of
 /// every supported application.
@@ -41,7 +42,7 @@ void readMemberList(base::BytesView body) {
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(fetch_response) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     fuzz::readMemberList(bytes);

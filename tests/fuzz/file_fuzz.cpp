@@ -5,6 +5,7 @@
 #include "engine/session/agent/agent_description.h"
 #include "engine/session/console.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 /// Fuzzes the text parsers for lab scripts, saved runs, keys, agent configurations and console
 /// commands. Each must succeed or return an error message.
@@ -19,7 +20,7 @@ void requireValueOrError(const Read& read) {
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(file) {
     using namespace swimscope;
     const std::string_view text = base::asText({data, size});
     fuzz::requireValueOrError(lab::readLesson(text));

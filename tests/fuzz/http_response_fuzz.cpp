@@ -2,10 +2,11 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/session/live/raft/raft_client.h"
 #include "tests/fuzz/fuzz_input.h"
+#include "tests/fuzz/fuzz_target.h"
 
 /// Fuzzes the handling of HTTP responses from Consul and Nomad. The input is a sequence of TCP
 /// segments, each preceded by its length. A length of zero ends the current stream.
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(http_response) {
     using namespace swimscope;
     constexpr std::chrono::seconds kTimeout{1};
     const base::Instant now{};

@@ -8,6 +8,7 @@
 #include "engine/wire/packet_codec.h"
 #include "engine/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_input.h"
+#include "tests/fuzz/fuzz_target.h"
 #include "tests/fuzz/node_oracle.h"
 #include "tests/support/virtual_host.h"
 
@@ -313,7 +314,7 @@ private:
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(node) {
     using namespace swimscope;
     /// Limit the number of steps per input, because longer runs have not found additional bugs.
     constexpr int kMaxSteps = 400;

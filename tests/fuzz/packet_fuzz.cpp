@@ -1,5 +1,6 @@
 #include "engine/wire/packet_codec.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 namespace swimscope::fuzz {
 namespace {
@@ -56,7 +57,7 @@ private:
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(packet) {
     using namespace swimscope;
     static wire::PacketDecoder decoder;
     fuzz::DecodingSink sink;

@@ -3,9 +3,10 @@
 #include "engine/cli/output/feed_printer.h"
 #include "tests/fuzz/front_ends.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 #include "tests/support/capture_builder.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(pcap) {
     using namespace swimscope;
     // With a key and without a label, the reader decodes plaintext and every label.
     const wire::Security& security = fuzz::securities()[2];

@@ -13,6 +13,7 @@
 #include "engine/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_input.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 /// Fuzzes a complete poller. The input is decoded into a sequence of commands, raw bytes, valid
 /// responses, network failures and clock jumps. The poller must send only requests, complete each
@@ -22,9 +23,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::array<std::string_view, 4> kNames = {"a", "b", "c", ""};
+constexpr std::array<std::string_view, 4> kPolledNames = {"a", "b", "c", ""};
 
-base::Endpoint makeEndpoint(std::size_t number) {
+base::Endpoint makePolledEndpoint(std::size_t number) {
     return {base::IpAddress::v4(10, 0, 0, static_cast<std::uint8_t>(number + 1)), 7946};
 }
 
@@ -74,7 +75,7 @@ private:
         poller::PollerOptions options;
         options.streamTimeout = 1s;
         if (input.flag()) {
-            options.self = makeEndpoint(9);
+            options.self = makePolledEndpoint(9);
         }
         return options;
     }
@@ -139,14 +140,14 @@ private:
     }
 
     void datagram(const base::Bytes& bytes) {
-        m_poller.datagram(m_now, makeEndpoint(m_input.below(4)), bytes);
+        m_poller.datagram(m_now, makePolledEndpoint(m_input.below(4)), bytes);
         drain();
     }
     void send(const base::Bytes& message) {
         const base::BytesView views[] = {message};
         datagram(wire::encodePacket(views, securities()[m_security], {}));
     }
-    std::string_view name() { return kNames[m_input.below(kNames.size())]; }
+    std::string_view name() { return kPolledNames[m_input.below(kPolledNames.size())]; }
     void gossip() {
         const std::uint32_t incarnation = m_input.byte() % 4;
         switch (m_input.below(3)) {
@@ -189,9 +190,9 @@ private:
         std::vector<wire::PushNodeState> nodes;
         const std::size_t count = m_input.below(5);
         for (std::size_t i = 0; i < count; ++i) {
-            addresses[i] = base::toBytes(makeEndpoint(m_input.below(4)).ip.bytes());
+            addresses[i] = base::toBytes(makePolledEndpoint(m_input.below(4)).ip.bytes());
             wire::PushNodeState node;
-            node.name = kNames[i];
+            node.name = kPolledNames[i];
             node.addr = addresses[i];
             node.port = 7946;
             node.incarnation = m_input.byte() % 8u;
@@ -256,8 +257,8 @@ private:
         }
         const io::ResolveId id = m_lookups.back();
         m_lookups.pop_back();
-        const std::array addresses = {makeEndpoint(m_input.below(4)),
-                                      makeEndpoint(m_input.below(4))};
+        const std::array addresses = {makePolledEndpoint(m_input.below(4)),
+                                      makePolledEndpoint(m_input.below(4))};
         m_poller.resolved(m_now, id, std::span(addresses).first(m_input.below(3)),
                           base::verbatim("no such name"));
         drain();
@@ -265,7 +266,7 @@ private:
 
     std::string nextAddress() {
         return m_input.byte() % 4 == 0 ? std::string(base::asText(m_input.take(6)))
-                                       : makeEndpoint(m_input.below(4)).toString();
+                                       : makePolledEndpoint(m_input.below(4)).toString();
     }
     poller::PollerCommand anyCommand() {
         switch (m_input.below(7)) {
@@ -318,7 +319,7 @@ private:
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(poller) {
     using namespace swimscope;
     /// Longer runs have not found additional bugs.
     constexpr int kMaxSteps = 400;

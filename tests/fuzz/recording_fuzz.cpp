@@ -1,9 +1,10 @@
 #include "engine/recording/codec/text_codec.h"
 #include "tests/fuzz/front_ends.h"
+#include "tests/fuzz/fuzz_target.h"
 #include "tests/support/segment_replay.h"
 
 /// Fuzzes the decoders of a recording, and the analyzer and the front ends with what they accept.
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(recording) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     test::replaySegment(bytes);

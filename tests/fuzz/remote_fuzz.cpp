@@ -3,6 +3,7 @@
 #include "engine/session/sent_message.h"
 #include "engine/session/settings.h"
 #include "tests/fuzz/front_ends.h"
+#include "tests/fuzz/fuzz_target.h"
 #include "tests/support/feed_source.h"
 
 namespace {
@@ -41,7 +42,7 @@ void handle(const Message& message) {
 }  // namespace
 
 /// Fuzzes both directions of the stream protocol. The first byte selects how the rest is used.
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(remote) {
     if (size == 0) {
         return 0;
     }

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -12,11 +13,13 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/base/bytes.h"
+#include "tests/fuzz/fuzz_target.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
-
+/// Usage: fuzz_replay TARGET [CORPUS ...]
+///        fuzz_replay --write-corpus DIR [CORPUS ...]
+///
 /// Replays seeds through a fuzz target: every hex string in the golden vectors and every line of
-/// the corpus files on the command line. With a leading `--write-corpus DIR`, writes the seeds as
+/// the corpus files on the command line. The second form writes the seeds as
 /// libFuzzer corpus files instead.
 namespace {
 
@@ -25,6 +28,11 @@ using swimscope::base::Bytes;
 
 /// Minimum seed size in bytes. Shorter hex strings in the vectors are ports, names or keys.
 constexpr std::size_t kShortestSeed = 4;
+
+std::map<std::string, swimscope::fuzz::Target>& targets() {
+    static std::map<std::string, swimscope::fuzz::Target> all;
+    return all;
+}
 
 void collect(const nlohmann::json& value, std::vector<Bytes>& seeds) {
     if (value.is_string()) {
@@ -71,10 +79,10 @@ std::vector<Bytes> loadCorpusFile(const std::string& path) {
 }
 
 /// Runs each seed in full and truncated to half, since truncation is the most common corruption.
-std::size_t replaySeeds(const std::vector<Bytes>& seeds) {
+std::size_t replaySeeds(swimscope::fuzz::Target target, const std::vector<Bytes>& seeds) {
     for (const Bytes& seed : seeds) {
-        LLVMFuzzerTestOneInput(seed.data(), seed.size());
-        LLVMFuzzerTestOneInput(seed.data(), seed.size() / 2);
+        target(seed.data(), seed.size());
+        target(seed.data(), seed.size() / 2);
     }
     return 2 * seeds.size();
 }
@@ -91,24 +99,34 @@ void writeCorpus(const fs::path& folder, const std::vector<Bytes>& seeds) {
 
 int run(std::vector<std::string> arguments) {
     std::string folder;
+    swimscope::fuzz::Target target = nullptr;
     if (arguments.size() >= 2 && arguments[0] == "--write-corpus") {
         folder = arguments[1];
         arguments.erase(arguments.begin(), arguments.begin() + 2);
+    } else if (!arguments.empty() && targets().contains(arguments[0])) {
+        target = targets().at(arguments[0]);
+        arguments.erase(arguments.begin());
+    } else {
+        throw std::runtime_error("Invalid arguments: expected a target or --write-corpus DIR");
     }
     std::vector<Bytes> seeds = loadVectorSeeds();
     for (const std::string& path : arguments) {
         std::ranges::move(loadCorpusFile(path), std::back_inserter(seeds));
     }
-    if (!folder.empty()) {
+    if (!target) {
         writeCorpus(folder, seeds);
         return 0;
     }
-    const std::size_t replayed = replaySeeds(seeds);
+    const std::size_t replayed = replaySeeds(target, seeds);
     std::printf("replayed %zu inputs\n", replayed);
     return replayed > 0 ? 0 : 1;
 }
 
 }  // namespace
+
+bool swimscope::fuzz::registerTarget(const char* name, Target target) {
+    return targets().emplace(name, target).second;
+}
 
 int main(int argc, char** argv) {
     try {

@@ -3,6 +3,7 @@
 
 #include "engine/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
 
 namespace swimscope::fuzz {
 namespace {
@@ -54,7 +55,7 @@ Progress decodeInPieces(base::BytesView bytes, std::size_t piece, Role role,
 }  // namespace
 }  // namespace swimscope::fuzz
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+SWIMSCOPE_FUZZ_TARGET(stream) {
     using namespace swimscope;
     const base::BytesView bytes(data, size);
     for (const wire::Security& security : fuzz::securities()) {

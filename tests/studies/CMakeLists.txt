@@ -8,6 +8,7 @@ add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incide
   checks/row_tracker.cpp checks/run_invariants.cpp papers/study.cpp papers/dissemination_model.cpp
   papers/study_dissemination.cpp papers/study_lifeguard.cpp
   papers/study_report.cpp papers/study_swim.cpp)
+swimscope_use_one_unit(swimscope_studies studies)
 target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session)
 
 add_executable(swimscope-study main.cpp diagnosis_report.cpp)
@@ -19,6 +20,7 @@ add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.
   checks/run_invariants_test.cpp papers/study_dissemination_test.cpp
   papers/study_lifeguard_test.cpp papers/study_report_test.cpp papers/study_swim_test.cpp
   papers/study_test.cpp papers/dissemination_model_test.cpp)
+swimscope_use_one_unit(studies_test studies)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
 gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 900)
