@@ -152,9 +152,13 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     // The bridge emits started() before start() returns, so the cluster name must be set first.
     const ClusterProfile before = std::exchange(m_cluster, cluster);
     resolveKubeContext(m_cluster.settings);
-    const bool isSameCluster =
-        m_bridge.status().hasReachedCluster() && cluster.settings.hasSeeds() &&
-        describeTarget(m_cluster.settings) == describeTarget(before.settings);
+    const bool isSameTarget = cluster.settings.hasSeeds() &&
+                              describeTarget(m_cluster.settings) == describeTarget(before.settings);
+    const bool isSameCluster = isSameTarget && m_bridge.status().hasReachedCluster();
+    // A pipe comes from the command line, so neither the dialog nor a profile has it.
+    if (m_cluster.settings.capture.empty() && isSameTarget) {
+        m_cluster.settings.capture = before.settings.capture;
+    }
     m_cluster.settings.profileId = cluster.id;
     m_cluster.settings.isProduction = cluster.production;
     if (!m_cluster.settings.joinConsent) {

@@ -7,8 +7,11 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <functional>
 #include <vector>
+
+#include <sys/stat.h>
 
 #include "gui/pages/connect/connection_dialog.h"
 #include "gui/pages/frame/session_pages.h"
@@ -308,6 +311,30 @@ private Q_SLOTS:
                 QCOMPARE(dialog.profile().settings.keys.size(), 1u);
             },
             "actionEditConnection");
+    }
+
+    void keepsTheLiveCaptureUntilTheAddressChanges() {
+        const QTemporaryDir folder;
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Observe;
+        settings.seeds = {spareAddress(1).toStdString()};
+        settings.capture = folder.filePath("gossip").toStdString();
+        QCOMPARE(::mkfifo(settings.capture.c_str(), 0600), 0);
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        const auto edit = [this](const char* field, const QString& text) {
+            Q_EMIT m_fixture->find<QMenu>("savedMenu").aboutToShow();
+            withConnectionDialog(
+                [&](ConnectionDialog& dialog) {
+                    type(dialog, field, text);
+                    dialog.accept();
+                },
+                "actionEditConnection");
+            m_fixture->advance();
+        };
+        edit("keysEdit", key());
+        QVERIFY(m_fixture->bridge->status().capabilities().hasPeerTraffic);
+        edit("seedsEdit", spareAddress(2));
+        QVERIFY(!m_fixture->bridge->status().capabilities().hasPeerTraffic);
     }
 
     void startsProfileWithExplicitKeys() {
