@@ -65,6 +65,9 @@ struct NodeEvidence {
     Facts facts = {};
     /// The node that replaced this one. Set with Fact::HasSuccessor.
     std::string_view successor = {};
+    /// The address behind Fact::AddressInvalid. After a restart, the node's own view and those of
+    /// its peers can have different addresses, of which only one is invalid.
+    std::optional<base::Endpoint> invalidAddress = {};
     /// Evidence lines about the effect of the node's failure, such as the remaining servers.
     std::vector<base::Phrase> impact = {};
 

@@ -89,9 +89,13 @@ void addInvalidAddressFacts(const ClusterSnapshot& snapshot, Evidence& evidence)
             }
             return !isUnicastAddress(ip);
         };
-        node.facts.add(Fact::AddressInvalid,
-                       isComparable(node.status) && (isInvalid(node.status.address().ip) ||
-                                                     isInvalid(ownAddress(snapshot, member).ip)));
+        for (const base::Endpoint& address :
+             {node.status.address(), ownAddress(snapshot, member)}) {
+            if (isComparable(node.status) && isInvalid(address.ip)) {
+                node.facts.add(Fact::AddressInvalid);
+                node.invalidAddress = address;
+            }
+        }
     }
 }
 
@@ -156,7 +160,8 @@ void addAddressMismatch(const ClusterSnapshot& snapshot, NodeEvidence& node, Evi
         return;
     }
     node.facts.add(Fact::AddressMismatch);
-    const std::string advertised = ownAddress(snapshot, node.member).toString();
+    const std::string advertised =
+        node.invalidAddress.value_or(ownAddress(snapshot, node.member)).toString();
     evidence.symptoms.push_back(
         {Fact::AddressMismatch,
          std::string(node.name()),

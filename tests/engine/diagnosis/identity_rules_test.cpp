@@ -42,6 +42,17 @@ TEST(IdentityRules, ReportsLoopbackAmongRoutableAddresses) {
               "Loopback advertise address: a-02 (127.0.0.1:7946)");
 }
 
+TEST(IdentityRules, NamesTheInvalidAddressWhileTheViewsDisagree) {
+    AnalyzerFixture scenario;
+    scenario.pollAll({"a", "b", "c"});
+    scenario.wait(2s).pollAll(
+        {"a", "c"}, [](ViewBuilder& view) { view.alive("b", 2).address("127.0.0.1:7946"); });
+    EXPECT_EQ(scenario.text(CauseCode::BadAdvertiseAddress),
+              "Loopback advertise address: b (127.0.0.1:7946)");
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::BadAdvertiseAddress),
+                                       "b advertises 127.0.0.1:7946"));
+}
+
 TEST(IdentityRules, ReportsUnpolledNodeMovingToLoopback) {
     AnalyzerFixture scenario;
     std::string address = "10.0.1.1:7946";

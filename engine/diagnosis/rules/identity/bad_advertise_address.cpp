@@ -68,7 +68,8 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
             continue;
         }
         const std::string_view name = node->name();
-        const base::Endpoint advertised = ownAddress(context.snapshot, node->member);
+        const base::Endpoint advertised =
+            node->invalidAddress.value_or(ownAddress(context.snapshot, node->member));
         const std::string address = advertised.toString();
         FindingBuilder& finding = out.add(name).culprit(name);
         finding.advice(
