@@ -76,8 +76,8 @@ private:
     }
 
     /// Returns the pattern of the failed links, without the remains of a separation. Links are
-    /// retested one at a time, so a healed partition briefly resembles a partial partition, then
-    /// isolated nodes, and finally broken links.
+    /// retested one at a time, so a healed partition briefly resembles a smaller or a partial
+    /// partition, then isolated nodes, and finally broken links.
     LinkPattern readCurrentLinks() {
         const SeparationHistory& history = m_observed.previous.separation;
         // Links between nodes that list each other as dead are not retested, so their last failures
@@ -91,7 +91,7 @@ private:
             [this](const std::string& name) { return isEvaluated(name); });
         if (wasRecentlyPartitioned()) {
             links.cutOffNodes.clear();
-            if (!links.bridges.empty()) {
+            if (!links.bridges.empty() || wasLinkRecentlyRepaired()) {
                 links.groups.clear();
                 links.bridges.clear();
             }
@@ -128,6 +128,12 @@ private:
     bool wasRecentlyPartitioned() const {
         return !m_snapshot.isOneShot() &&
                m_observed.previous.separation.partitionedAt > m_snapshot.now() - kLinkRetestTime;
+    }
+
+    bool wasLinkRecentlyRepaired() const {
+        return std::ranges::any_of(m_observed.store.links.all(), [this](const auto& entry) {
+            return entry.second.repairedAt > m_snapshot.now() - kLinkRetestTime;
+        });
     }
 
     bool wasRecentlySeparated() const {
