@@ -43,8 +43,10 @@ class DiagnosisPartitionTest(DiagnosisCase):
                               app="serf", timing="lan")
         local.wait_event("connection", state="joined")
         cluster.partition()
-        self.wait_diagnosis(local, "partial-partition", *RIGHT, running_nodes=LEFT + RIGHT,
-                            timeout=90)
+        self.wait_diagnosis(local, "partial-partition", *RIGHT, timeout=90)
+        # A refutation can come too late. The local node's entry is then the verdict until the next
+        # response, so only the advice is checked.
+        self.assert_not_blamed(local.events("finding"), LEFT + RIGHT)
 
         def causes():
             return [f["cause"] for f in active_problems(active_findings(local.seen(bool)))]

@@ -75,7 +75,7 @@ class RedactionTest(Case):
         for step in ("install", "remove"):
             agent.keys(f"-{step}={new}")
             agent.rpc("event", step, f"{step}:{new}")
-            local.wait(lambda e, step=step: f"{step}:****" in str(e), "the masked event")
+            local.wait_event("message", name=step, text=f"{step}:", omitted=len(new))
         self.assertEqual(local.seen(lambda e: new in str(e)), [])
 
     def test_a_key_as_a_node_name_does_not_damage_the_recording(self):

@@ -57,6 +57,7 @@ class AttachTest(IncidentCase):
         for peer in self.peers:
             peer.kill()
         self.service.wait_log("Connection lost")
+        self.service.wait_log("critical dead")
         run = CliRun("status", more=["--attach", "lab", "--socket", self.socket])
         self.assertNotEqual(run.status, 0)
         self.assertIs(run.report["healthy"], False)
