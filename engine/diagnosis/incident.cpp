@@ -37,6 +37,20 @@ std::vector<FindingGroup> groupByStart(const FindingGroup& findings) {
     return groups;
 }
 
+/// Returns true if `later` repeats `earlier`, which has the same cause and subject.
+bool isRepetition(const Finding& earlier, const Finding& later) {
+    if (earlier.until.value_or(later.since) < later.since - kIncidentGap) {
+        return false;
+    }
+    if (earlier.nodes.empty() || later.nodes.empty()) {
+        return true;
+    }
+    // A rule has one subject for all of its findings about several nodes.
+    const std::set<std::string_view> nodes(earlier.nodes.begin(), earlier.nodes.end());
+    return std::ranges::any_of(later.nodes,
+                               [&nodes](const std::string& node) { return nodes.contains(node); });
+}
+
 /// Joins the groups that repeat one cause for one subject.
 std::vector<FindingGroup> joinRepetitions(std::vector<FindingGroup> groups) {
     std::vector<FindingGroup> joined;
@@ -48,8 +62,7 @@ std::vector<FindingGroup> joinRepetitions(std::vector<FindingGroup> groups) {
             continue;
         }
         const auto [entry, isFirst] = latest.try_emplace({first.code(), first.subject});
-        if (isFirst || joined[entry->second].back()->until.value_or(first.since) <
-                           first.since - kIncidentGap) {
+        if (isFirst || !isRepetition(*joined[entry->second].back(), first)) {
             entry->second = joined.size();
             joined.emplace_back();
         }

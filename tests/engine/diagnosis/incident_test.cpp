@@ -116,6 +116,13 @@ TEST_F(Incidents, RepetitionDoesNotJoinAFailureOfSeveralNodes) {
     EXPECT_EQ(headings(), (Texts{"2 nodes down: a and b", "dead"}));
 }
 
+TEST_F(Incidents, OutageOfOtherNodesIsNoRepetition) {
+    add(CauseCode::Suspected, {"a", "b"}, 0s, 152s).subject = "";
+    add(CauseCode::Suspected, {"c", "d"}, 201s, 260s).subject = "";
+    add(CauseCode::Suspected, {"c", "d"}, 333s, 371s).subject = "";
+    EXPECT_EQ(headings(), (Texts{"suspected, reported 2 times", "suspected"}));
+}
+
 TEST_F(Incidents, AreAcknowledgedOnlyIfAllActiveFindingsAre) {
     add(CauseCode::Dead, {"a"}, 0s).isAcknowledged = true;
     EXPECT_TRUE(group().at(0).isAcknowledged());
