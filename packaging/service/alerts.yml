@@ -2,6 +2,8 @@
 # docs/guides/service.md describes the alerts.
 groups:
   - name: swimscope-findings
+    # An incident alerts only if it is active at an evaluation, and the default interval is one minute.
+    interval: 5s
     rules:
       # The active time replaces a `for` clause, which each repetition of a fault would restart. The
       # subquery makes it independent of the scrape interval.
@@ -9,7 +11,7 @@ groups:
       - record: node:swimscope_finding_active:seconds5m
         expr: 5 * sum_over_time(max by (cluster, severity, node) (swimscope_finding_active{node!=""})[5m:5s])
 
-      # Each repetition of a fault of several nodes is a new incident, so the time is that of the cause.
+      # A repetition of a fault of several nodes can be a new incident, so the time is that of the cause.
       - record: cause:swimscope_finding_active:seconds5m
         expr: 5 * sum_over_time(max by (cluster, severity, cause) (swimscope_finding_active{node=""})[5m:5s])
 
