@@ -98,7 +98,7 @@ void PollingController::refresh() {
     const bool polling =
         m_bridge.memberViews().isPolling() && m_bridge.isRunning() && blocked.isEmpty();
     SessionPages& pages = *m_widgets.pages;
-    m_widgets.headline->setAcknowledgeDisabledReason(blocked);
+    m_widgets.headline->setCanAcknowledge(blocked.isEmpty());
     pages.timeline().details().setAcknowledgeDisabledReason(blocked);
     pages.compare().setPollEnabled(polling);
     pages.timeline().details().setPollEnabled(polling);

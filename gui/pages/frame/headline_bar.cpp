@@ -98,14 +98,19 @@ void HeadlineBar::refresh() {
     update();
 }
 
-void HeadlineBar::setAcknowledgeDisabledReason(const QString& reason) {
-    setDisabledReason(*m_acknowledge, reason);
+void HeadlineBar::setCanAcknowledge(bool canAcknowledge) {
+    if (m_acknowledge->isEnabledTo(this) == canAcknowledge) {
+        return;
+    }
+    m_acknowledge->setEnabled(canAcknowledge);
     placeAcknowledgeButton();
+    updateGeometry();
+    update();
 }
 
 void HeadlineBar::placeAcknowledgeButton() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, m_model.headline().acknowledgment());
-    if (width() < scaled(kMinWidthForAcknowledge)) {
+    if (!m_acknowledge->isEnabledTo(this) || width() < scaled(kMinWidthForAcknowledge)) {
         m_acknowledge->hide();
     }
     const QSize size = m_acknowledge->sizeHint();

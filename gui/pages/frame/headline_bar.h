@@ -18,8 +18,8 @@ class HeadlineBar final : public QAbstractButton {
 
 public:
     explicit HeadlineBar(const FindingsModel& model, QWidget* parent = nullptr);
-    /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
-    void setAcknowledgeDisabledReason(const QString& reason);
+    /// Hides the Acknowledge button if `canAcknowledge` is false, as in a read-only session.
+    void setCanAcknowledge(bool canAcknowledge);
 
 Q_SIGNALS:
     void acknowledgeRequested(const std::string& findingId, bool acknowledged);

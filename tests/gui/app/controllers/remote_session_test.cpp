@@ -392,7 +392,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->window->windowTitle().contains("prod"));
         QVERIFY(isShown("attachedBadge") && !isShown("modeSwitch"));
         QVERIFY(m_fixture->action("actionRefresh").toolTip().contains("read-only"));
-        QVERIFY(m_fixture->find<QWidget>("headlineAcknowledge").toolTip().contains("read-only"));
+        QVERIFY(!m_fixture->find<QWidget>("headlineAcknowledge").isEnabled());
         QCOMPARE(m_fixture->bridge->submit(session::RefreshCommand{}), 0u);
     }
 

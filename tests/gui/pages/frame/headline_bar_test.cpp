@@ -48,17 +48,6 @@ private Q_SLOTS:
         QCOMPARE(background(), theme().infoTint);
     }
 
-    void disabledButtonIsReadableOnTheCriticalBackground() {
-        m_page->setStyleSheet(styleSheet(Theme::dark()));
-        applyStatus(
-            StatusBuilder().headline(diagnosis::Health::Critical, base::phrase("sample headline")));
-        m_bar->setAcknowledgeDisabledReason("Not connected");
-        auto& button = *m_bar->findChild<QWidget*>("headlineAcknowledge");
-        button.ensurePolished();
-        QCOMPARE(button.palette().color(QPalette::Disabled, QPalette::ButtonText),
-                 Theme::dark().onAccent);
-    }
-
     void severitiesDifferInGrayscale() {
         const auto gray = [this] {
             return grabImage(*m_bar).convertToFormat(QImage::Format_Grayscale8);
@@ -97,6 +86,9 @@ private Q_SLOTS:
                         .reaped({"g", "h"})
                         .headline(diagnosis::Health::Critical, message)
                         .headlineTarget(Place::Nodes, {"g", "h", "a"}));
+        m_bar->setCanAcknowledge(false);
+        QVERIFY(!button.isVisible());
+        m_bar->setCanAcknowledge(true);
         QVERIFY(button.isVisible());
         QVERIFY(m_bar->rect().contains(button.geometry()));
         QSignalSpy pressed(m_bar, &QAbstractButton::clicked);
