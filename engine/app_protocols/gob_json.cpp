@@ -299,7 +299,8 @@ private:
 
     json::Value readValue(GobTypeId id, int depth) {
         const GobType* type = m_schema.find(id);
-        if (!check(type != nullptr && depth <= kMaxGobDepth) || !charge(sizeof(json::Value))) {
+        const bool isValid = check(type != nullptr && depth <= kMaxGobDepth);
+        if (!type || !isValid || !charge(sizeof(json::Value))) {
             return {};
         }
         switch (type->kind) {

@@ -150,9 +150,9 @@ QList<MatrixLegendEntry> ViewComparison::legend() const {
 QString ViewComparison::describeCoverage(base::WallTime now) const {
     const std::size_t lists = m_views.snapshot().matrix().responderCount();
     const diagnosis::ResponseCount responses = m_views.responseCounts();
-    const QString summary = tr("Member lists from %1 of %2 nodes")
-                                .arg(lists)
-                                .arg(std::max<std::size_t>(responses.expected, lists));
+    QString summary = tr("Member lists from %1 of %2 nodes")
+                          .arg(lists)
+                          .arg(std::max<std::size_t>(responses.expected, lists));
     std::optional<base::WallTime> oldest;
     for (int column = 0; column < m_views.columnCount(); ++column) {
         if (!m_views.snapshot().isStale(column)) {

@@ -329,7 +329,7 @@ QString JoinDialog::validatePayloads() {
     }
     if (m_comparison && metaError.isEmpty()) {
         m_comparison->setLocalMetadata(edits().meta.value_or(m_plan.meta));
-    } else if (m_comparison && !m_meta->isVisible()) {
+    } else if (m_comparison && m_meta && !m_meta->isVisible()) {
         m_comparison->showError(metaError);
     }
     QString error = firstReason({metaError, ackError});
