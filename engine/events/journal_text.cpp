@@ -143,10 +143,8 @@ Phrase formatLocalRefutation(const swim::SelfRefuted& event) {
             event.suspectedBy);
     }
     if (event.suspectedBy.empty()) {
-        return phrase(
-            "The local node refuted an incorrect report of its state (new "
-            "incarnation: {0})",
-            event.incarnation);
+        return phrase("The local node refuted a report of its state (new incarnation: {0})",
+                      event.incarnation);
     }
     return phrase("The local node refuted a suspicion raised by {0} (new incarnation: {1})",
                   event.suspectedBy, event.incarnation);

@@ -1348,8 +1348,12 @@
             <translation>请双向放行 {0} 的 Gossip 端口的 UDP。UDP 被阻断会导致状态抖动。</translation>
         </message>
         <message>
-            <source>{0} is marked dead by {1} of {2} (maximum incarnation, cannot refute)</source>
-            <translation>{0} 被 {2}中的 {1} 个标记为失效（incarnation 已达最大值，无法反驳）</translation>
+            <source>{0} is marked dead (maximum incarnation, cannot refute)</source>
+            <translation>{0} 被标记为失效（incarnation 已达最大值，无法反驳）</translation>
+        </message>
+        <message>
+            <source>{0} is marked dead or not listed by {1} of {2}</source>
+            <translation>{2}中有 {1} 个将 {0} 标记为失效或未列出该节点</translation>
         </message>
         <message>
             <source>{0} is suspected by {1} of {2}</source>
@@ -3598,8 +3602,8 @@
             <translation>无法反驳来自 {0} 的怀疑：本地节点的 incarnation 已达到最大值</translation>
         </message>
         <message>
-            <source>The local node refuted an incorrect report of its state (new incarnation: {0})</source>
-            <translation>本地节点以 incarnation {0} 反驳了关于自身状态的错误报告</translation>
+            <source>The local node refuted a report of its state (new incarnation: {0})</source>
+            <translation>本地节点以 incarnation {0} 反驳了关于自身状态的报告</translation>
         </message>
         <message>
             <source>The local node refuted a suspicion raised by {0} (new incarnation: {1})</source>
@@ -6346,9 +6350,9 @@
             <translation>每个表格最多列出 {0} 行。</translation>
         </message>
         <message numerus="yes">
-            <source>Lamport clocks: equal on {0} nodes</source>
+            <source>Lamport clocks of {0} nodes</source>
             <translation>
-                <numerusform>Lamport 时钟：{0} 个节点一致</numerusform>
+                <numerusform>{0} 个节点的 Lamport 时钟</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -7990,7 +7994,7 @@
             <translation>{0}（从 Pod {1} 检查）</translation>
         </message>
         <message>
-            <source>Check the network policies and the host of {0}. To check the other pods, connect to one of them (CLI: --kube pod/NAME).</source>
+            <source>Check the network policies and the host of {0}. To check the other pods, connect to one of them (CLI: --kube NAMESPACE/pod/NAME).</source>
             <translation>请检查 {0} 的网络策略和所在主机。如需检查其他 Pod，请连接到其中之一。</translation>
         </message>
         <message>
@@ -10295,10 +10299,6 @@
         <message>
             <source>%1, local node</source>
             <translation>%1，本地节点</translation>
-        </message>
-        <message>
-            <source>%1, no longer listed by any node</source>
-            <translation>%1，已不在任何节点的成员列表中</translation>
         </message>
         <message>
             <source>%1, %2 of %3 nodes agree</source>
@@ -12675,8 +12675,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>似乎已被 %1 替换。</translation>
         </message>
         <message>
-            <source>No longer probed by its peers since %1. The agents list the node as %2.</source>
-            <translation>自 %1 起，其他节点不再探测该节点。各 agent 将其列为 %2。</translation>
+            <source>The agents list the node as %1.</source>
+            <translation>各 agent 将其列为 %1。</translation>
         </message>
         <message>
             <source>Known only from the history. No responding node lists it.</source>
@@ -14664,8 +14664,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>集群已处于分区状态</translation>
         </message>
         <message>
-            <source>Applied the fault to %1. Waiting for the cluster to detect it.</source>
-            <translation>已对 %1 施加故障。正在等待集群检测到该故障。</translation>
+            <source>Applied the fault to %1. The detection takes some time.</source>
+            <translation>已对 %1 施加故障。检测需要一些时间。</translation>
         </message>
         <message>
             <source>Restart %1</source>
@@ -14720,8 +14720,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>将此可用区（含本地节点）与其他可用区隔开</translation>
         </message>
         <message>
-            <source>Cut the links. Waiting for the cluster to detect the partition.</source>
-            <translation>已切断链路。正在等待集群检测到网络分区。</translation>
+            <source>Cut the links. The detection takes a few seconds.</source>
+            <translation>已切断链路。检测需要几秒钟。</translation>
         </message>
         <message>
             <source>Copy %1 example</source>

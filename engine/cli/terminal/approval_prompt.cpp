@@ -23,7 +23,7 @@ bool ApprovalPrompt::handle(const events::ConnectionState& state, session::Sessi
             m_onDenied("Cannot connect: " + reason);
         } else {
             m_loop.printError("Cannot reconnect: " + reason +
-                              " This run continues when a pod or host needs no change.");
+                              " Retrying until a pod or host needs no approval.");
         }
     };
     if (!m_loop.isInteractive() || !platform::isTerminal(m_stdio.errors)) {

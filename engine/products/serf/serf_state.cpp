@@ -67,30 +67,30 @@ bool readSerfEventSlot(app_protocols::Unpacker& reader, StateBuilder& out,
 }
 
 StateTable describeSerfClocks(const StateCopies& copies) {
-    std::array<std::uint64_t, kSerfClocks.size()> newest{};
+    std::uint64_t newestEvent = 0;
     for (const poller::MemberViewRef& view : copies.views) {
-        for (std::size_t i = 0; i < newest.size(); ++i) {
-            newest[i] = std::max(newest[i], readSerfClock(*view->state, kSerfClocks[i]));
-        }
+        newestEvent = std::max(newestEvent, readSerfClock(*view->state, "event"));
     }
-    StateTable table{"serfClocks",
-                     phrase("Clocks"),
-                     counted(copies.views.size(), "Lamport clocks of {0} node",
-                             "Lamport clocks: equal on {0} nodes"),
-                     {{"node", phrase("Node")},
-                      {"memberClock", phrase("Member clock")},
-                      {"eventClock", phrase("Event clock")},
-                      {"queryClock", phrase("Query clock")},
-                      {"left", phrase("Marked as left"), true}}};
+    StateTable table{
+        "serfClocks",
+        phrase("Clocks"),
+        counted(copies.views.size(), "Lamport clocks of {0} node", "Lamport clocks of {0} nodes"),
+        {{"node", phrase("Node")},
+         {"memberClock", phrase("Member clock")},
+         {"eventClock", phrase("Event clock")},
+         {"queryClock", phrase("Query clock")},
+         {"left", phrase("Marked as left"), true}}};
     for (const poller::MemberViewRef& view : copies.views) {
         const std::string node = observerKey(*view);
         StateRow row{node, {{node}}, {node}};
-        for (std::size_t i = 0; i < newest.size(); ++i) {
-            const std::uint64_t clock = readSerfClock(*view->state, kSerfClocks[i]);
+        for (const std::string_view name : kSerfClocks) {
+            const std::uint64_t clock = readSerfClock(*view->state, name);
             // GCC 12 falsely reports uninitialized data if a temporary cell is moved into the row.
             StateCell& cell = row.cells.emplace_back();
             cell.value = clock;
-            cell.isMarked = clock < newest[i];
+            // The other clocks differ in a healthy cluster. After a leave, each push/pull advances
+            // the member clock, and a lookup advances the query clock of one agent.
+            cell.isMarked = name == "event" && clock < newestEvent;
             if (cell.isMarked) {
                 table.summary = phrase("Lamport clocks: some nodes were behind at their last poll");
             }

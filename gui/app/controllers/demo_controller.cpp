@@ -121,14 +121,14 @@ void DemoController::fillMenu() {
         return;
     }
     addFaults(*m_menu, /*node=*/nullptr);
-    QAction* partition = addItem(
-        *m_menu, "demoPartition",
-        tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
-        tr("Separate this zone, which has the local node, from the other zones"), [this] {
-            cluster().partition();
-            showResult({}, tr("Cut the links. Waiting for the cluster to detect the partition."));
-            endOpening();
-        });
+    QAction* partition =
+        addItem(*m_menu, "demoPartition",
+                tr("Partition zone %1").arg(QLatin1String(session::kDemoZoneA.name)),
+                tr("Separate this zone, which has the local node, from the other zones"), [this] {
+                    cluster().partition();
+                    showResult({}, tr("Cut the links. The detection takes a few seconds."));
+                    endOpening();
+                });
     if (cluster().isPartitioned()) {
         setDisabledReason(*partition, tr("The cluster is already partitioned"));
     }
@@ -161,7 +161,7 @@ void DemoController::addFaults(QMenu& menu, const session::DemoNode* node) {
         }
         addItem(menu, objectName, text.arg(target->escaped()), toolTip, [this, target, fault] {
             showResult(cluster().degrade(target->wireBytes(), fault),
-                       tr("Applied the fault to %1. Waiting for the cluster to detect it.")
+                       tr("Applied the fault to %1. The detection takes some time.")
                            .arg(target->escaped()));
             endOpening();
         });

@@ -70,11 +70,8 @@ QString NodeDetailsView::describeState(const NodeRecord& record) const {
     if (record.isLocal) {
         return tr("%1, local node").arg(state);
     }
-    if (record.observerCount() == 0 || record.state() == MemberState::Disputed) {
+    if (record.observerCount() == 0 || record.reapedAt || record.state() == MemberState::Disputed) {
         return state;
-    }
-    if (record.reapedAt) {
-        return tr("%1, no longer listed by any node").arg(state);
     }
     return tr("%1, %2 of %3 nodes agree")
         .arg(state)

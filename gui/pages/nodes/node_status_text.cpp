@@ -155,18 +155,16 @@ QString nodeStatusText(const NodeRecord& record, base::WallTime now,
     if (!record.reapedAt) {
         return text;
     }
-    const auto since = [&record] {
-        return TextFormat::startTime(*record.reapedAt, record.status.isReapTimeEstimated());
-    };
     QString reaped;
     if (record.status.isOnlyInHistory()) {
         reaped = NodeStatusText::tr("Known only from the history. No responding node lists it.");
     } else if (record.serfStatusText().isEmpty()) {
-        reaped = NodeStatusText::tr("Reaped from all member lists as of %1.").arg(since());
+        reaped =
+            NodeStatusText::tr("Reaped from all member lists as of %1.")
+                .arg(TextFormat::startTime(*record.reapedAt, record.status.isReapTimeEstimated()));
     } else {
-        reaped = NodeStatusText::tr(
-                     "No longer probed by its peers since %1. The agents list the node as %2.")
-                     .arg(since(), record.serfStatusText().toHtmlEscaped());
+        reaped = NodeStatusText::tr("The agents list the node as %1.")
+                     .arg(record.serfStatusText().toHtmlEscaped());
     }
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
 }

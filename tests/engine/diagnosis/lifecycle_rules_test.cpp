@@ -131,6 +131,18 @@ TEST_F(LifecycleRules, NodeThatPeersReachIsNoCandidateForDead) {
     EXPECT_EQ(countDeadCandidates(), 0);
 }
 
+TEST(DeadNode, CountOfReportsDoesNotFallWhilePeersReapIt) {
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 6; ++round) {
+        scenario.wait(5s).feedNoResponse("x", FetchError::Refused);
+        scenario.pollRound({"a", "b", "c"}, [](ViewBuilder& view) { view.dead("x"); }).status();
+    }
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Dead), "by 3 of 3 nodes"));
+    scenario.wait(1s).feedView(ViewBuilder("a").alive("a").alive("b").alive("c"));
+    EXPECT_TRUE(test::evidenceContains(scenario.find(CauseCode::Dead),
+                                       "x is marked dead or not listed by 3 of 3 nodes"));
+}
+
 TEST(JointFailure, NamesTheGroupWhileOnlySomeNodesAreVerified) {
     test::AnalyzerFixture scenario;
     for (int round = 0; round < 6; ++round) {

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/events/state_report.h"
 #include "engine/products/product_api.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/product_state.h"
@@ -47,6 +48,18 @@ TEST(SerfState, IgnoresTheQueryClockThatLookupsAdvance) {
         return encode(state);
     });
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+}
+
+TEST(SerfState, MarksOnlyALaggingEventClock) {
+    const auto makeView = [](const std::string& name, std::uint64_t clock) {
+        app_protocols::SerfPushPull state;
+        state.ltime = state.eventLTime = state.queryLTime = clock;
+        return test::decodeView(test::ViewBuilder(name).alive(name).state(encode(state)).build());
+    };
+    const auto report = events::describeState({{makeView("a", 17), makeView("b", 22)}});
+    const StateRow& row = report.tables.at(0).rows.at(0);
+    EXPECT_TRUE(row.cells.at(2).isMarked);
+    EXPECT_EQ(std::ranges::count(row.cells, true, &StateCell::isMarked), 1);
 }
 
 TEST(SerfState, LagPersistsWhenAgentMissesRound) {

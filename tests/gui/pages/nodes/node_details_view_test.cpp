@@ -154,8 +154,7 @@ private Q_SLOTS:
         m_builder.after(60000);
         applyEvents(addPollRound(
             m_builder, {MemberViewBuilder("a").add("a"), MemberViewBuilder("b").add("b")}));
-        QVERIFY2(text("nodeSummary").contains("no longer listed by any node"),
-                 qPrintable(text("nodeSummary")));
+        QVERIFY2(!text("nodeSummary").contains("agree"), qPrintable(text("nodeSummary")));
     }
 
     void namesNodesThatDeclaredDeath() {
