@@ -342,6 +342,10 @@ void ConnectionController::editCurrentConnection() {
     } else {
         cluster.id.clear();
     }
+    // An edit of another field must neither join nor leave.
+    if (m_bridge.isMonitoring()) {
+        cluster.settings.mode = m_requestedMode;
+    }
     const diagnosis::EndpointDiagnosis* failure = m_bridge.status().notices().failure();
     openDialog(cluster, {},
                failure ? std::optional(findFaultyField(*failure, cluster.settings)) : std::nullopt);

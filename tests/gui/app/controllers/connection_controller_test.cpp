@@ -313,6 +313,23 @@ private Q_SLOTS:
             "actionEditConnection");
     }
 
+    void editsTheConnectionInItsCurrentMode() {
+        startPeer(spareAddress(1));
+        ClusterProfile profile;
+        profile.name = "lab";
+        profile.settings.mode = AccessMode::Observe;
+        profile.settings.seeds = {spareAddress(1).toStdString()};
+        QCOMPARE(m_fixture->profiles->save(profile), QString());
+        profile.settings.mode = AccessMode::Join;
+        m_fixture->window->startProfile(profile);
+        QTRY_VERIFY(m_fixture->bridge->isRunning());
+        m_fixture->advance();
+        Q_EMIT m_fixture->find<QMenu>("savedMenu").aboutToShow();
+        withConnectionDialog(
+            [](ConnectionDialog& dialog) { QCOMPARE(dialog.settings().mode, AccessMode::Join); },
+            "actionEditConnection");
+    }
+
     void keepsTheLiveCaptureUntilTheAddressChanges() {
         const QTemporaryDir folder;
         ConnectionSettings settings;
