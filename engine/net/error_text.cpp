@@ -45,7 +45,8 @@ base::Phrase describeError(const std::error_code& original) {
     }
     if (error == std::errc::invalid_argument) {
         return base::phrase(
-            "Invalid address (a link-local address requires an interface, such as fe80::1%eth0)");
+            "Invalid argument (such as a blackhole route, or a link-local address without an "
+            "interface)");
     }
     if (error == std::errc::message_size) {
         return base::phrase("Message too long");

@@ -1512,8 +1512,8 @@
             <translation>操作不被允许</translation>
         </message>
         <message>
-            <source>Invalid address (a link-local address requires an interface, such as fe80::1%eth0)</source>
-            <translation>地址无效（链路本地地址需要指定网络接口，例如 fe80::1%eth0）</translation>
+            <source>Invalid argument (such as a blackhole route, or a link-local address without an interface)</source>
+            <translation>参数无效（例如黑洞路由，或链路本地地址未指定网络接口）</translation>
         </message>
         <message>
             <source>Message too long</source>
@@ -12675,8 +12675,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>似乎已被 %1 替换。</translation>
         </message>
         <message>
-            <source>The agents list the node as %1.</source>
-            <translation>各 agent 将其列为 %1。</translation>
+            <source>Reaped by memberlist. Serf still lists the node as %1.</source>
+            <translation>已被 memberlist 清除。Serf 仍将其列为 %1。</translation>
         </message>
         <message>
             <source>Known only from the history. No responding node lists it.</source>

@@ -163,7 +163,7 @@ QString nodeStatusText(const NodeRecord& record, base::WallTime now,
             NodeStatusText::tr("Reaped from all member lists as of %1.")
                 .arg(TextFormat::startTime(*record.reapedAt, record.status.isReapTimeEstimated()));
     } else {
-        reaped = NodeStatusText::tr("The agents list the node as %1.")
+        reaped = NodeStatusText::tr("Reaped by memberlist. Serf still lists the node as %1.")
                      .arg(record.serfStatusText().toHtmlEscaped());
     }
     return text.isEmpty() ? reaped : text.trimmed() + QLatin1Char(' ') + reaped;
