@@ -45,7 +45,7 @@ bool isRepetition(const Finding& earlier, const Finding& later) {
     if (earlier.nodes.empty() || later.nodes.empty()) {
         return true;
     }
-    // A rule has one subject for all of its findings about several nodes.
+    // Findings about different groups of nodes can share a subject, so the nodes must overlap too.
     const std::set<std::string_view> nodes(earlier.nodes.begin(), earlier.nodes.end());
     return std::ranges::any_of(later.nodes,
                                [&nodes](const std::string& node) { return nodes.contains(node); });

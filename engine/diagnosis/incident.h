@@ -41,7 +41,7 @@ struct Incident {
 ///  2. Findings of one cause and several subjects form an incident if they began within
 ///     kGroupingWindow (15 s) of the first.
 ///  3. The remaining findings of one cause and subject form an incident if they are at most
-///     kIncidentGap (5 min) apart, unless they name entirely different nodes.
+///     kIncidentGap (5 min) apart, unless both list nodes and have none in common.
 ///
 /// A later finding therefore never moves a resolved one under another cause.
 ///

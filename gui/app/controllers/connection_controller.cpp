@@ -155,7 +155,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     const bool isSameTarget = cluster.settings.hasSeeds() &&
                               describeTarget(m_cluster.settings) == describeTarget(before.settings);
     const bool isSameCluster = isSameTarget && m_bridge.status().hasReachedCluster();
-    // A pipe comes from the command line, so neither the dialog nor a profile has it.
+    // Neither the dialog nor a profile stores --capture, so a reconnection keeps the previous pipe.
     if (m_cluster.settings.capture.empty() && isSameTarget) {
         m_cluster.settings.capture = before.settings.capture;
     }
@@ -342,7 +342,8 @@ void ConnectionController::editCurrentConnection() {
     } else {
         cluster.id.clear();
     }
-    // An edit of another field must neither join nor leave.
+    // The mode can have changed since the session started. With the initial mode, accepting the
+    // dialog would make the local node join or leave.
     if (m_bridge.isMonitoring()) {
         cluster.settings.mode = m_requestedMode;
     }
