@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/events/event_record.h"
 #include "engine/session/session.h"
 
 namespace swimscope::session::remote {
