@@ -169,8 +169,8 @@ void PageNavigator::connectTimeline() {
 void PageNavigator::connectSession() {
     connect(&m_bridge, &SessionBridge::started, this, [this] {
         for (const Tab tab : kTabs) {
-            m_widgets.toolBar->tabs->setTabVisible(static_cast<int>(tab),
-                                                   hasPageData(m_bridge.status(), tab));
+            m_widgets.toolBar->setTabVisible(static_cast<int>(tab),
+                                             hasPageData(m_bridge.status(), tab));
         }
         m_widgets.pages->messages().setCapabilities(m_bridge.status().capabilities());
         m_widgets.pages->compare().setCapabilities(m_bridge.status().capabilities());

@@ -119,4 +119,12 @@ void MainToolBar::setProduction(bool isProduction) {
     m_production->setVisible(isProduction);
 }
 
+void MainToolBar::setTabVisible(int index, bool isVisible) {
+    // Qt cancels a pending layout if a call changes nothing, and does not resize the tab bar.
+    if (tabs->isTabVisible(index) != isVisible) {
+        tabs->setTabVisible(index, isVisible);
+        tabs->updateGeometry();
+    }
+}
+
 }  // namespace swimscope::gui

@@ -23,6 +23,9 @@ public:
     QPushButton& clusterButton() const { return *m_cluster; }
     /// Shows or hides the badge that marks a production cluster.
     void setProduction(bool isProduction);
+    /// Shows or hides a tab. Use this instead of QTabBar::setTabVisible(), which can leave the tabs
+    /// with an outdated layout.
+    void setTabVisible(int index, bool isVisible);
 
     ModeSwitch* modeSwitch;
     /// Indexed by Tab.

@@ -150,6 +150,31 @@ private Q_SLOTS:
         expectOffered(true);
     }
 
+    void laysOutTheTabsAfterEachChangeOfSource() {
+        m_fixture->window->resize(1280, 900);
+        const QTabBar& tabs = m_fixture->find<QTabBar>("pageTabs");
+        const auto expectTabsToFillTheBar = [&](int expectedCount) {
+            m_fixture->advance();
+            int count = 0;
+            int right = 0;
+            for (int index = 0; index < tabs.count(); ++index) {
+                if (tabs.isTabVisible(index)) {
+                    QCOMPARE(tabs.tabRect(index).left(), right);
+                    QVERIFY(!tabs.tabRect(index).isEmpty());
+                    right += tabs.tabRect(index).width();
+                    ++count;
+                }
+            }
+            QCOMPARE(count, expectedCount);
+            QCOMPARE(tabs.width(), right);
+        };
+        open(saveCapture(makeGossip()));
+        QVERIFY(waitFor(State::Complete));
+        expectTabsToFillTheBar(2);
+        QVERIFY(m_fixture->joinDemo() > 0);
+        expectTabsToFillTheBar(4);
+    }
+
     void asksForTheKeyAndKeepsTheEarlierOne() {
         const Bytes other(32, 9);
         open(saveCapture(makeGossip({other}) + makeGossip({m_key})),
