@@ -90,6 +90,16 @@ std::size_t countLeadPeriods(const Incident& incident) {
         }));
 }
 
+/// Returns true if a period of the lead's cause and subject has other nodes than the lead.
+bool hasPeriodOfOtherNodes(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    const std::set<std::string_view> leadNodes(lead.nodes.begin(), lead.nodes.end());
+    return std::ranges::any_of(incident.findings, [&](const Finding* each) {
+        const std::set<std::string_view> nodes(each->nodes.begin(), each->nodes.end());
+        return each->cause == lead.cause && each->subject == lead.subject && nodes != leadNodes;
+    });
+}
+
 /// Returns true if the incident may have only the first exits of a crash loop, which counts all of
 /// them.
 bool isPartOfCrashLoop(const Incident& incident, const Finding& loop) {
@@ -114,11 +124,15 @@ Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>
             return heading;
         }
     }
-    // The title alone would present the times of one finding as those of the incident.
-    if (periods > 1 && !incident.isActive()) {
-        return phrase("{0}, reported {1} times", incident.lead->text, periods);
+    if (periods == 1 || incident.isActive()) {
+        return incident.lead->text;
     }
-    return incident.lead->text;
+    // The title alone would present the times of one finding as those of the incident.
+    if (hasPeriodOfOtherNodes(incident)) {
+        return plural(periods - 1, "{0} (and {1} similar finding)",
+                      "{0} (and {1} similar findings)", incident.lead->text, periods - 1);
+    }
+    return phrase("{0}, reported {1} times", incident.lead->text, periods);
 }
 
 }  // namespace swimscope::diagnosis

@@ -9135,6 +9135,12 @@
             <source>{0} down at least {1} times</source>
             <translation>{0} 至少宕机 {1} 次</translation>
         </message>
+        <message numerus="yes">
+            <source>{0} (and {1} similar findings)</source>
+            <translation>
+                <numerusform>{0}（另有 {1} 项类似诊断）</numerusform>
+            </translation>
+        </message>
         <message>
             <source>{0}, reported {1} times</source>
             <translation>{0}，共报告 {1} 次</translation>

@@ -123,6 +123,14 @@ TEST_F(Incidents, OutageOfOtherNodesIsNoRepetition) {
     EXPECT_EQ(headings(), (Texts{"suspected, reported 2 times", "suspected"}));
 }
 
+TEST_F(Incidents, HeadingDoesNotCountOutagesOfAnOverlappingGroup) {
+    add(CauseCode::Suspected, {"a", "b"}, 0s, 152s).subject = "";
+    add(CauseCode::Suspected, {"b", "a"}, 201s, 260s).subject = "";
+    EXPECT_EQ(headings(), Texts{"suspected, reported 2 times"});
+    add(CauseCode::Suspected, {"b", "c"}, 333s, 371s).subject = "";
+    EXPECT_EQ(headings(), Texts{"suspected (and 2 similar findings)"});
+}
+
 TEST_F(Incidents, AreAcknowledgedOnlyIfAllActiveFindingsAre) {
     add(CauseCode::Dead, {"a"}, 0s).isAcknowledged = true;
     EXPECT_TRUE(group().at(0).isAcknowledged());
