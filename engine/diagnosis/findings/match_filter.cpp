@@ -203,10 +203,12 @@ void combineMassFailure(std::vector<Match>& matches, const NodeConditions& condi
         mass = &matches.emplace_back(std::move(combined)).finding;
     }
     if (isCritical) {
+        // The statement is about the cluster, so it includes the nodes with another fault.
+        const std::size_t total = std::max(downCount, conditions.downCount());
         mass->severity = Severity::Critical;
         mass->evidence.insert(mass->evidence.begin(),
-                              phrase("More than a third of the nodes are down: {0} of {1}",
-                                     downCount, conditions.nodeCount()));
+                              phrase("More than a third of the nodes are down: {0} of {1}", total,
+                                     conditions.nodeCount()));
     }
 }
 

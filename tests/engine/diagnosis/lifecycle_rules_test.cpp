@@ -73,6 +73,22 @@ TEST_F(LifecycleRules, MassFailureAfterRollingRestartIsCritical) {
     EXPECT_EQ(status().headline.health, Health::Critical);
 }
 
+TEST_F(LifecycleRules, MassFailureAlsoCountsNodesThatAreDownForAnotherCause) {
+    for (int round = 0; round < 4; ++round) {
+        feedNoResponse("c", FetchError::Unresponsive);
+        wait(5s);
+        for (const char* name : {"d", "e", "f"}) {
+            feedNoResponse(name, FetchError::Refused);
+        }
+        pollRound({"a", "b"}, [](ViewBuilder& view) {
+            view.dead("c").dead("d").dead("e").dead("f");
+        }).status();
+    }
+    EXPECT_EQ(text(CauseCode::Dead), "3 nodes down: d, e and f");
+    EXPECT_TRUE(test::hasEvidence(find(CauseCode::Dead),
+                                  "More than a third of the nodes are down: 4 of 6"));
+}
+
 TEST_F(LifecycleRules, RolloutAtNewAddressesIsReplacement) {
     m_nodes.emplace_back("new-1");
     runRound({"f"});
