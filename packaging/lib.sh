@@ -291,11 +291,16 @@ provide_dependencies() {
         need_packages "$@"
         return
     fi
+    if ! command -v cmake >/dev/null; then
+        log_step "Cannot use the installed packages: cmake is not installed"
+        use_conda_environment
+        return
+    fi
     mkdir -p build
     # A separate tree keeps the options of a failed attempt out of the cache of build/dev.
     if ! cmake --preset dev -B build/probe "${configure_options[@]}" >build/probe.log 2>&1; then
         log_step "Cannot use the installed packages (see build/probe.log):"
-        grep -m 1 -A 3 -e 'CMake Error' -e 'not found' build/probe.log || true
+        grep -m 1 -A 3 'CMake Error' build/probe.log || true
         use_conda_environment
     fi
 }

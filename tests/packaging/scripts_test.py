@@ -162,6 +162,18 @@ class DependencyTest(ScriptCase):
         self.stub("cmake", "exit 1")
         self.assertIn("without root or sudo: libasio-dev", self.run_script("run", status=1))
 
+    def test_a_host_without_cmake_gets_a_reason_and_tries_conda(self):
+        self.stub("dpkg-query", MISSING_ASIO)
+        self.stub("id", "echo 1000")
+        programs = self.folder / "bin"
+        (programs / "cmake").unlink()
+        for name in ("bash", "basename", "cmp", "dirname", "grep", "rm"):
+            (programs / name).symlink_to(shutil.which(name))
+        output = self.run_script("run", status=1, PATH=str(programs))
+        self.assertIn("cmake is not installed", output)
+        self.assertNotIn("not found", output)
+        self.assertEqual(len(self.calls("micromamba env create")), 1)
+
     def test_services_are_unpacked_once_and_never_installed(self):
         self.stub("dpkg-query", "exit 1")
         self.stub("dpkg-deb", "exit 1")
