@@ -88,6 +88,16 @@ class ServiceAlertsTest(Case):
             ConsulAgent(agent.name, host_of(agent), self.scratch, [self.agents[0].address], expect=3)
         self.assert_resolves("no-quorum")
 
+    def test_findings_are_evaluated_independently_of_the_global_interval(self):
+        """With Prometheus's default of one minute, a critical incident of 45 s can be missed."""
+        service = Service(self.hosts().CONSOLE, self.scratch,
+                          cluster_table("prod", [self.network.address()]))
+        prometheus = Prometheus(self.hosts().CONSOLE, self.scratch, service)
+        intervals = {rule["name"]: group["interval"]
+                     for group in prometheus.api("rules")["groups"] for rule in group["rules"]}
+        self.assertEqual(intervals["SwimscopeFinding"], 5)
+        self.assertEqual(intervals["id:swimscope_finding_active:seconds5m"], 5)
+
     def test_dashboard_rules_and_reference_match_the_metrics(self):
         self.start(servers=1, clients=2)
         # The series that name a node exist only during an incident.
