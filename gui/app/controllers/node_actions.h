@@ -4,6 +4,7 @@
 #include <QPointer>
 #include <optional>
 
+#include "engine/events/feed.h"
 #include "engine/swim/event.h"
 #include "gui/models/common/node_name.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/diagnosis/cluster_status.h"
 #include "engine/events/feed_digest.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
