@@ -9,6 +9,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/node_record_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/truncated_text.h"
 
@@ -185,6 +186,17 @@ private Q_SLOTS:
         const QString status = nodeStatusText(*m_model->record("x"), m_builder.now());
         QVERIFY2(status.contains("Dead since ") &&
                      status.contains("Reaped from all member lists as of "),
+                 qPrintable(status));
+    }
+
+    void distinguishesReapingFromSerfsList() {
+        swimscope::diagnosis::NodeEvaluation evaluation;
+        evaluation.serfStatus = swimscope::app_protocols::SerfStatus::Failed;
+        NodeRecord record = makeNodeRecord({.name = "payment-service-04"}, evaluation);
+        record.reapedAt = m_builder.now();
+        const QString status = nodeStatusText(record, m_builder.now());
+        QVERIFY2(status.contains("Serf still lists the node as failed") &&
+                     !status.contains("all member lists"),
                  qPrintable(status));
     }
 
