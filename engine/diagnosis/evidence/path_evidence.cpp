@@ -375,6 +375,7 @@ private:
         for (const Stall& stall : findRecentStalls(name)) {
             ++path.stallCount;
             path.longestStall = std::max(path.longestStall, stall.duration);
+            path.firstStallAt = std::min(path.firstStallAt, stall.endedAt - stall.duration);
         }
 
         std::vector<base::Duration> rtts;

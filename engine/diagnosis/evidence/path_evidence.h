@@ -20,6 +20,8 @@ struct PathStatistics {
     base::Duration referenceRtt{};
     std::size_t stallCount = 0;
     base::Duration longestStall{};
+    /// The start of the earliest stall that `stallCount` includes.
+    base::Instant firstStallAt = base::Instant::max();
 };
 
 /// The measurements behind the facts about the paths between this host and the nodes.

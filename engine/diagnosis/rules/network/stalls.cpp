@@ -7,6 +7,7 @@ namespace {
 void reportStalls(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const PathStatistics& path = context.evidence.paths.statistics.find(node.name())->second;
     finding.text(phrase("Node stalls: {0} pauses repeatedly", node.name()))
+        .since(path.firstStallAt)
         .eventAt(context.store.paths.find(node.name())->stalls.back().endedAt)
         .evidence(phrase("Acks were delayed by up to {0} and then arrived in a burst",
                          formatDuration(path.longestStall)))

@@ -155,5 +155,15 @@ TEST(StallingNode, ReachesTheAlertDelayOnlyIfItKeepsStalling) {
     EXPECT_LT(base::toSeconds(longestSpike), 60);
 }
 
+TEST(StallingNode, FindingBeginsWithTheFirstStall) {
+    test::AnalyzedCluster analysis(test::convergedCluster(5, 1));
+    analysis.run(15s);
+    ASSERT_TRUE(analysis.polled.cluster.apply(sim::Stall{4, 3s, 14s}));
+    analysis.run(3min, [&] { return analysis.find(CauseCode::Stalls) != nullptr; });
+    const Finding* stalls = analysis.find(CauseCode::Stalls);
+    ASSERT_TRUE(stalls) << analysis.dump();
+    EXPECT_GE(base::toSeconds(analysis.status().at - stalls->since), 17);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
