@@ -369,6 +369,11 @@ std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor
     if (const std::size_t omitted = status.members.size() - members.size(); omitted > 0) {
         text += omissionText(omitted, isTruncated ? "more node" : "unaffected node");
     }
+    // The groups of a partition already state the disagreement, which is the same for every node.
+    if (!showAll && std::ranges::count(status.findings, diagnosis::CauseCode::Partition,
+                                       &diagnosis::Finding::cause) > 0) {
+        return text;
+    }
     std::string disagreements;
     for (std::size_t i = 0; i < status.members.size(); ++i) {
         disagreements += disagreementText(status, i);

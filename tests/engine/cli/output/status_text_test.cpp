@@ -92,6 +92,14 @@ TEST(StatusText, ListsDisagreeingObservers) {
     EXPECT_TRUE(containsText(text, "alive according to b; suspect according to a")) << text;
 }
 
+TEST(StatusText, OmitsTheDisagreementsOfAPartition) {
+    auto status =
+        makeStatus({makeMember("a", {Verdict::Alive}), makeMember("b\x1b[2J", {Verdict::Alive})},
+                   {makeView("a", wire::NodeState::Dead), makeView("b", wire::NodeState::Alive)});
+    status.findings.emplace_back().cause = diagnosis::CauseCode::Partition;
+    EXPECT_FALSE(containsText(membersText(status, kAnchor), "according to"));
+}
+
 TEST(StatusText, ListsADisagreementAboutALeftNodeOnlyIfItIsListedAsLive) {
     const auto hasDisagreement = [](wire::NodeState other) {
         const auto status =
