@@ -4892,10 +4892,6 @@
             <translation>新节点在加入之前已在另一个哈希环中注册</translation>
         </message>
         <message>
-            <source>Check that the host of {0} is up and reachable. Swimscope cannot distinguish a host failure from a lost network connection.</source>
-            <translation>请检查 {0} 所在主机是否正在运行且可访问。Swimscope 无法区分主机故障与网络中断。</translation>
-        </message>
-        <message>
             <source>Firewall rules and routes of this host</source>
             <translation>本机的防火墙规则和路由</translation>
         </message>
@@ -8222,10 +8218,6 @@
             <translation>{0} 的 Raft：尚未引导</translation>
         </message>
         <message>
-            <source>Raft in {0}: no known leader, peers {1}</source>
-            <translation>{0} 的 Raft：没有已知的 leader，对等节点为 {1}</translation>
-        </message>
-        <message>
             <source>Raft in {0}: leader {1}, peers {2}</source>
             <translation>{0} 的 Raft：leader 为 {1}，对等节点为 {2}</translation>
         </message>
@@ -9832,6 +9824,18 @@
         <message>
             <source>The program can lose broadcasts, such as forwarded writes, because the local node does not relay them.</source>
             <translation>由于本地节点不会转发广播，该程序可能丢失广播，例如转发的写请求。</translation>
+        </message>
+        <message>
+            <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}. Swimscope cannot distinguish these causes.</source>
+            <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。Swimscope 无法区分这些原因。</translation>
+        </message>
+        <message>
+            <source>Raft in {0}: no known leader</source>
+            <translation>{0} 的 Raft：没有已知的 leader</translation>
+        </message>
+        <message>
+            <source>Listed as a Raft peer by at least one server</source>
+            <translation>至少一台服务器将其列为 Raft 对等节点</translation>
         </message>
     </context>
     <context>

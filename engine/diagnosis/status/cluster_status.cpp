@@ -39,7 +39,8 @@ RaftRole ClusterStatus::findRaftRole(std::string_view name) const {
             if (!name.empty() && raft.leader == name) {
                 return RaftRole::Leader;
             }
-            if (std::ranges::count(raft.peers, name) > 0) {
+            // Without a leader, the list can include servers that were removed.
+            if (!raft.leader.empty() && std::ranges::count(raft.peers, name) > 0) {
                 return RaftRole::Peer;
             }
         }

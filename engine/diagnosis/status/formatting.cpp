@@ -66,11 +66,12 @@ Phrase formatRaft(const RaftSummary& raft) {
     if (raft.leader.empty() && raft.peers.empty()) {
         return phrase("Raft in {0}: not bootstrapped", raft.site);
     }
-    const Phrase peers = formatList(raft.peers, kMaxListedPeers);
+    // Only a leader knows the current peers. A server that was cut off may list removed ones.
     if (raft.leader.empty()) {
-        return phrase("Raft in {0}: no known leader, peers {1}", raft.site, peers);
+        return phrase("Raft in {0}: no known leader", raft.site);
     }
-    return phrase("Raft in {0}: leader {1}, peers {2}", raft.site, raft.leader, peers);
+    return phrase("Raft in {0}: leader {1}, peers {2}", raft.site, raft.leader,
+                  formatList(raft.peers, kMaxListedPeers));
 }
 
 Phrase formatRaftRole(RaftRole role) {

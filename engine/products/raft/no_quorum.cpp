@@ -120,10 +120,10 @@ void addRaftEvidence(const RaftReport& api, FindingBuilder& finding) {
     finding.evidence(api.leaderlessServers.empty() ? phrase("The HTTP API reports no leader")
                                                    : phrase("The HTTP API reports no leader on {0}",
                                                             formatList(api.leaderlessServers)));
-    finding.evidence(
-        api.peers.empty()
-            ? phrase("Raft has no peers, so it has not been bootstrapped")
-            : formatLabeledNames(phrase("Raft peers, including any non-voters"), api.peers));
+    finding.evidence(api.peers.empty()
+                         ? phrase("Raft has no peers, so it has not been bootstrapped")
+                         : formatLabeledNames(
+                               phrase("Listed as a Raft peer by at least one server"), api.peers));
 }
 
 void reportUnconfirmedOutage(const Site& site, FindingBuilder& finding) {

@@ -73,9 +73,9 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             name, status.address().port));
     } else if (!hasExited) {
         finding.advice(
-            phrase("Check that the host of {0} is up and reachable. Swimscope cannot "
-                   "distinguish a host failure from a lost network connection.",
-                   name));
+            phrase("Check that the host of {0} is up, and that no firewall blocks inbound TCP and "
+                   "UDP on its gossip port {1}. Swimscope cannot distinguish these causes.",
+                   name, status.address().port));
     } else if (node.facts.has(Fact::RemovedServer)) {
         finding.advice(phrase("Restart {0} with its data directory.", name));
     } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {

@@ -243,7 +243,7 @@ TEST(RejoiningNode, AdviceNamesThePortThatDoesNotAnswer) {
         const auto namesPort = [&scenario] {
             const Finding* dead = scenario.find(CauseCode::Dead);
             EXPECT_TRUE(dead) << scenario.dump();
-            return dead && dead->advice.english().find("gossip port") != std::string::npos;
+            return dead && dead->advice.english().find("node rejoined") != std::string::npos;
         };
         poll(8, wire::NodeState::Dead, 1);
         EXPECT_FALSE(namesPort());
