@@ -2,7 +2,6 @@
 
 #include <QSettings>
 #include <QStandardPaths>
-#include <QStyle>
 
 namespace swimscope::gui {
 
@@ -51,23 +50,6 @@ bool MotionSettings::isReduced() const {
                                               : m_preference == Preference::Reduced;
 }
 
-void MotionSettings::setPreference(Preference preference) {
-    updateSettings(preference, m_systemReduced);
-}
-
-void MotionSettings::setSystemReducedMotion(bool isReduced) {
-    updateSettings(m_preference, isReduced);
-}
-
-void MotionSettings::updateSettings(Preference preference, bool desktop) {
-    const bool before = isReduced();
-    m_preference = preference;
-    m_systemReduced = desktop;
-    if (isReduced() != before) {
-        Q_EMIT changed();
-    }
-}
-
 MotionSettings::Preference MotionSettings::parsePreference(const QString& name) {
     if (name == QLatin1String("full")) {
         return Preference::Full;
@@ -91,5 +73,3 @@ QString MotionSettings::preferenceName(Preference preference) {
 }
 
 }  // namespace swimscope::gui
-
-#include "moc_motion_settings.cpp"

@@ -1,41 +1,27 @@
 #include "gui/widgets/style/motion_settings.h"
 
-#include <QSignalSpy>
 #include <QtTest>
 
 #include "tests/gui/support/test_program.h"
 
 namespace {
 
-using swimscope::gui::isMotionReduced;
 using swimscope::gui::MotionSettings;
 
 class MotionSettingsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() {
-        MotionSettings::instance().setPreference(MotionSettings::Preference::System);
-        MotionSettings::instance().setSystemReducedMotion(false);
-    }
-
     void preferenceOverridesSystemSetting() {
-        QVERIFY(!isMotionReduced());
-        MotionSettings::instance().setSystemReducedMotion(true);
-        QVERIFY(isMotionReduced());
-        MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
-        QVERIFY(!isMotionReduced());
-        MotionSettings::instance().setSystemReducedMotion(false);
-        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
-        QVERIFY(isMotionReduced());
-    }
-
-    void emitsOnlyOnChange() {
-        QSignalSpy changed(&MotionSettings::instance(), &MotionSettings::changed);
-        MotionSettings::instance().setPreference(MotionSettings::Preference::Full);
-        QCOMPARE(changed.size(), 0);
-        MotionSettings::instance().setPreference(MotionSettings::Preference::Reduced);
-        QCOMPARE(changed.size(), 1);
+        for (const bool isSystemReduced : {false, true}) {
+            qputenv("SWIMSCOPE_REDUCED_MOTION", isSystemReduced ? "1" : "0");
+            MotionSettings motion;
+            QCOMPARE(motion.isReduced(), isSystemReduced);
+            motion.setPreference(MotionSettings::Preference::Full);
+            QVERIFY(!motion.isReduced());
+            motion.setPreference(MotionSettings::Preference::Reduced);
+            QVERIFY(motion.isReduced());
+        }
     }
 
     void preferenceNamesRoundTrip() {
