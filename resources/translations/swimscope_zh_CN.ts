@@ -14369,32 +14369,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>正在诊断</translation>
         </message>
         <message>
-            <source>Gossip key (base64)</source>
-            <translation>Gossip 密钥（base64）</translation>
-        </message>
-        <message>
-            <source>Label</source>
-            <translation>标签（label）</translation>
-        </message>
-        <message>
-            <source>Address of a node</source>
-            <translation>任一节点的地址</translation>
-        </message>
-        <message>
-            <source>Enter the address of any node in the cluster</source>
-            <translation>请输入集群中任一节点的地址</translation>
-        </message>
-        <message>
             <source>Upload…</source>
             <translation>上传…</translation>
         </message>
         <message>
             <source>Add debug container…</source>
             <translation>添加调试容器…</translation>
-        </message>
-        <message>
-            <source>Kubernetes target</source>
-            <translation>Kubernetes 目标</translation>
         </message>
         <message>
             <source>Join…</source>
@@ -16615,6 +16595,26 @@ links down</source>
         <message>
             <source>Show details</source>
             <translation>显示详情</translation>
+        </message>
+        <message>
+            <source>Gossip key (base64)</source>
+            <translation>Gossip 密钥（base64）</translation>
+        </message>
+        <message>
+            <source>Label</source>
+            <translation>标签（label）</translation>
+        </message>
+        <message>
+            <source>Kubernetes target</source>
+            <translation>Kubernetes 目标</translation>
+        </message>
+        <message>
+            <source>Address of a node</source>
+            <translation>任一节点的地址</translation>
+        </message>
+        <message>
+            <source>Enter the address of any node in the cluster</source>
+            <translation>请输入集群中任一节点的地址</translation>
         </message>
     </context>
     <context>

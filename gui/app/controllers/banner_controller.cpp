@@ -1,7 +1,6 @@
 #include "gui/app/controllers/banner_controller.h"
 
 #include <QAction>
-#include <QLineEdit>
 #include <utility>
 
 #include "engine/diagnosis/status/cluster_status.h"
@@ -11,7 +10,6 @@
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
-#include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/diagnosis_message.h"
 #include "gui/pages/connect/no_response_view.h"
 #include "gui/pages/frame/headline_bar.h"
@@ -31,12 +29,11 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
       m_widgets(widgets),
       m_connection(widgets.addBanner(QStringLiteral("connectionBanner"))),
       m_notice(widgets.addBanner(QStringLiteral("noticeBanner"))),
-      m_noResponse(widgets.pages->noResponse()),
-      m_editor(&m_noResponse.editor()) {
+      m_noResponse(widgets.pages->noResponse()) {
     addButtons(navigator);
     connect(&navigator, &PageNavigator::pageShown, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::started, this, [this] {
-        showEditor(std::nullopt);
+        m_noResponse.setEditedField(std::nullopt, {});
         refresh();
     });
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &BannerController::refresh);
@@ -44,8 +41,8 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&bridge, &SessionBridge::findingChanged, this, &BannerController::refresh,
             Qt::QueuedConnection);
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this, &BannerController::refresh);
-    connect(m_editor, &QLineEdit::textEdited, this, &BannerController::refresh);
-    connect(m_editor, &QLineEdit::returnPressed, m_retry, &QAction::trigger);
+    connect(&m_noResponse, &NoResponseView::edited, this, &BannerController::refresh);
+    connect(&m_noResponse, &NoResponseView::retryRequested, m_retry, &QAction::trigger);
     connect(&m_status, &SessionStatus::changed, this, &BannerController::refresh);
     connect(&connections.joinPrompt(), &JoinPrompt::openChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
@@ -253,17 +250,17 @@ void BannerController::refresh() {
     if (isBlocked) {
         field = findFaultyField(*failure, edited);
     } else if (isWaiting && m_status.remote().isConnected()) {
-        field = m_editedField.value_or(edited.kube() ? ConnectionForm::Field::Kube
-                                                     : ConnectionForm::Field::Seeds);
+        field = m_noResponse.editedField().value_or(edited.kube() ? ConnectionForm::Field::Kube
+                                                                  : ConnectionForm::Field::Seeds);
     }
     m_widgets.pages->setNoResponseVisible(replacesPage);
     m_widgets.notices->setKeepsEmptyRow(!replacesPage);
-    showEditor(field);
+    m_noResponse.setEditedField(field, edited);
     m_retry->setVisible(failure != nullptr || (replacesPage && field));
-    const QString inputError = m_editor->isModified() ? applyEditor(edited) : QString();
-    setStyleProperty(*m_editor, "validity", QLatin1String(inputError.isEmpty() ? "" : "wrong"));
+    const QString inputError = m_noResponse.isEdited() ? m_noResponse.applyEdit(edited) : QString();
+    m_noResponse.setEditInvalid(!inputError.isEmpty());
     const QString blockReason = m_status.sourceBlockReason();
-    m_retry->setText(m_editor->isModified() ? tr("Connect") : tr("Retry"));
+    m_retry->setText(m_noResponse.isEdited() ? tr("Connect") : tr("Retry"));
     setDisabledReason(*m_retry, inputError.isEmpty() ? blockReason : inputError);
     setDisabledReason(*m_join, blockReason);
     setDisabledReason(*m_observe, blockReason);
@@ -301,73 +298,13 @@ void BannerController::refresh() {
          .isDismissible = true});
 }
 
-void BannerController::showEditor(std::optional<ConnectionForm::Field> field) {
-    m_editor->setVisible(field.has_value());
-    if (m_editedField == field) {
-        return;
-    }
-    m_editedField = field;
-    const ConnectionSettings& settings = m_connections.clusterProfile().settings;
-    const bool isKey = field == ConnectionForm::Field::Keys;
-    m_editor->setText({});
-    m_editor->setEchoMode(isKey ? QLineEdit::Password : QLineEdit::Normal);
-    if (!field) {
-        return;
-    }
-    if (isKey) {
-        m_editor->setPlaceholderText(tr("Gossip key (base64)"));
-        m_editor->setText(formatKeys(settings.keys));
-    } else if (field == ConnectionForm::Field::Label) {
-        m_editor->setPlaceholderText(tr("Label"));
-        m_editor->setText(QString::fromStdString(settings.label));
-    } else if (settings.kube()) {
-        m_editor->setPlaceholderText(tr("Kubernetes target"));
-        m_editor->setText(QString::fromStdString(settings.kube()->target));
-    } else {
-        m_editor->setPlaceholderText(tr("Address of a node"));
-        m_editor->setText(formatSeeds(settings.seeds));
-    }
-    m_editor->setAccessibleName(m_editor->placeholderText());
-    // The address is not selected, so that a pasted key cannot replace it.
-    if (isKey) {
-        m_editor->selectAll();
-    }
-    if (!m_noResponse.isHidden()) {
-        m_editor->setFocus();
-    }
-}
-
-QString BannerController::applyEditor(ConnectionSettings& settings) const {
-    if (m_editedField == ConnectionForm::Field::Keys) {
-        const auto keys = parseKeys(m_editor->text());
-        settings.keys = keys.value;
-        settings.keyFile.clear();
-        settings.encrypted = !keys.value.empty();
-        return keys.error;
-    }
-    if (m_editedField == ConnectionForm::Field::Label) {
-        settings.label = m_editor->text().toStdString();
-        return validateLabel(m_editor->text());
-    }
-    if (settings.kube()) {
-        settings.kube()->target = m_editor->text().trimmed().toStdString();
-        return {};
-    }
-    const auto seeds = parseSeeds(m_editor->text());
-    settings.seeds = seeds.value;
-    if (seeds.value.empty() && seeds.error.isEmpty()) {
-        return tr("Enter the address of any node in the cluster");
-    }
-    return seeds.error;
-}
-
 void BannerController::retry() {
-    if (!m_editor->isModified()) {
+    if (!m_noResponse.isEdited()) {
         m_connections.retry();
         return;
     }
     ConnectionSettings settings = m_connections.clusterProfile().settings;
-    if (applyEditor(settings).isEmpty()) {
+    if (m_noResponse.applyEdit(settings).isEmpty()) {
         m_connections.reconnect(settings);
     }
 }

@@ -1,14 +1,11 @@
 #pragma once
 
 #include <QObject>
-#include <optional>
 
 #include "engine/diagnosis/endpoint_diagnosis.h"
-#include "gui/pages/connect/connection_form.h"
 #include "gui/widgets/banner.h"
 
 class QAction;
-class QLineEdit;
 
 namespace swimscope::gui {
 
@@ -43,10 +40,6 @@ private:
     void addButtons(PageNavigator& navigator);
     void addPingBanner();
     void refresh();
-    /// Shows the current value of `field` for editing, or hides the editor.
-    void showEditor(std::optional<ConnectionForm::Field> field);
-    /// Applies the editor's text to `settings`. Returns an error message if the text is invalid.
-    QString applyEditor(ConnectionSettings& settings) const;
     void retry();
 
     SessionBridge& m_bridge;
@@ -56,8 +49,6 @@ private:
     Banner* m_connection;
     Banner* m_notice;
     NoResponseView& m_noResponse;
-    QLineEdit* m_editor;
-    std::optional<ConnectionForm::Field> m_editedField;
     QAction* m_retry;
     QAction* m_reconnect;
     QAction* m_approve;

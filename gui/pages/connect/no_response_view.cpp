@@ -8,6 +8,7 @@
 #include <QScrollArea>
 #include <QToolButton>
 
+#include "gui/pages/connect/connection_fields.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -79,6 +80,8 @@ NoResponseView::NoResponseView(QWidget* parent) : QFrame(parent) {
     limitWidth();
     connect(m_toggle, &QPushButton::clicked, this,
             [this] { setDetailsVisible(m_details->isHidden()); });
+    connect(m_editor, &QLineEdit::textEdited, this, &NoResponseView::edited);
+    connect(m_editor, &QLineEdit::returnPressed, this, &NoResponseView::retryRequested);
     m_toggle->hide();
     setDetailsVisible(false);
 }
@@ -97,6 +100,80 @@ void NoResponseView::setMessage(const Banner::Message& message, bool isRetrying)
     m_toggle->setVisible(!message.details.isEmpty());
     if (message.details.isEmpty()) {
         setDetailsVisible(false);
+    }
+}
+
+void NoResponseView::setEditedField(std::optional<ConnectionForm::Field> field,
+                                    const ConnectionSettings& settings) {
+    m_editor->setVisible(field.has_value());
+    if (m_editedField == field) {
+        return;
+    }
+    m_editedField = field;
+    const bool isKey = field == ConnectionForm::Field::Keys;
+    m_editor->setText({});
+    m_editor->setEchoMode(isKey ? QLineEdit::Password : QLineEdit::Normal);
+    if (!field) {
+        return;
+    }
+    if (isKey) {
+        m_editor->setPlaceholderText(tr("Gossip key (base64)"));
+        m_editor->setText(formatKeys(settings.keys));
+    } else if (field == ConnectionForm::Field::Label) {
+        m_editor->setPlaceholderText(tr("Label"));
+        m_editor->setText(QString::fromStdString(settings.label));
+    } else if (settings.kube()) {
+        m_editor->setPlaceholderText(tr("Kubernetes target"));
+        m_editor->setText(QString::fromStdString(settings.kube()->target));
+    } else {
+        m_editor->setPlaceholderText(tr("Address of a node"));
+        m_editor->setText(formatSeeds(settings.seeds));
+    }
+    m_editor->setAccessibleName(m_editor->placeholderText());
+    // The address is not selected, so that a pasted key cannot replace it.
+    if (isKey) {
+        m_editor->selectAll();
+    }
+    if (!isHidden()) {
+        m_editor->setFocus();
+    }
+}
+
+QString NoResponseView::applyEdit(ConnectionSettings& settings) const {
+    if (m_editedField == ConnectionForm::Field::Keys) {
+        const auto keys = parseKeys(m_editor->text());
+        settings.keys = keys.value;
+        settings.keyFile.clear();
+        settings.encrypted = !keys.value.empty();
+        return keys.error;
+    }
+    if (m_editedField == ConnectionForm::Field::Label) {
+        settings.label = m_editor->text().toStdString();
+        return validateLabel(m_editor->text());
+    }
+    if (settings.kube()) {
+        settings.kube()->target = m_editor->text().trimmed().toStdString();
+        return {};
+    }
+    const auto seeds = parseSeeds(m_editor->text());
+    settings.seeds = seeds.value;
+    if (seeds.value.empty() && seeds.error.isEmpty()) {
+        return tr("Enter the address of any node in the cluster");
+    }
+    return seeds.error;
+}
+
+bool NoResponseView::isEdited() const {
+    return m_editor->isModified();
+}
+
+void NoResponseView::setEditInvalid(bool isInvalid) {
+    setStyleProperty(*m_editor, "validity", QLatin1String(isInvalid ? "wrong" : ""));
+}
+
+void NoResponseView::focusEditor() {
+    if (!m_editor->isHidden()) {
+        m_editor->setFocus();
     }
 }
 
@@ -120,3 +197,5 @@ void NoResponseView::setDetailsVisible(bool visible) {
 }
 
 }  // namespace swimscope::gui
+
+#include "moc_no_response_view.cpp"

@@ -165,8 +165,8 @@ void SessionPages::setNoResponseVisible(bool visible) {
 void SessionPages::focusMainView() {
     if (m_noResponse->isHidden()) {
         currentPage().focusMainView();
-    } else if (!m_noResponse->editor().isHidden()) {
-        m_noResponse->editor().setFocus();
+    } else {
+        m_noResponse->focusEditor();
     }
 }
 
