@@ -62,7 +62,8 @@ void AppStateTracker::compareVersions(base::Instant now,
 }
 
 void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
-    m_undecoded.erase(view.observer);
+    const ObserverKey observer(view);
+    m_undecoded.erase(observer.text());
     if (view.state || !(view.partial || isLocal)) {
         updateProduct(view);
     }
@@ -70,7 +71,7 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
         updateVersion(view);
         const std::size_t size = std::max(view.userState.size(), view.omitted.size);
         if (size > 0 && !view.partial) {
-            m_undecoded[view.observer] = {{"", size}};
+            m_undecoded[observer.text()] = {{"", size}};
         }
         // An earlier state is either outdated or no longer has its share of the memory budget.
         for (const auto& [application, tracker] : m_trackers) {
@@ -80,9 +81,9 @@ void AppStateTracker::handleView(const poller::MemberView& view, bool isLocal) {
         }
         return;
     }
-    m_versions.erase(ObserverKey(view));
+    m_versions.erase(observer);
     if (!view.state->undecoded.empty() && !view.partial) {
-        m_undecoded[view.observer] = view.state->undecoded;
+        m_undecoded[observer.text()] = view.state->undecoded;
     }
     const std::string_view application = m_products.findProduct(view.state).traits().application;
     for (const auto& [other, tracker] : m_trackers) {
