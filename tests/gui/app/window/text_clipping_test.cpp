@@ -256,6 +256,104 @@ class TextClippingTest : public QObject {
         }
     }
 
+    void checkStartPage() {
+        checkWidget(QStringLiteral("start page"), window());
+        saveProfiles();
+        checkWidget(QStringLiteral("start page with recent clusters"), window());
+    }
+
+    void checkMessageBox() {
+        const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
+        checkDialog(QStringLiteral("error"),
+                    [&] { ConfirmDialog::showError(window(), QStringLiteral("Error"), path); });
+    }
+
+    void checkDialogs() {
+        ConnectionDialog remote(*m_fixture->profiles, *m_fixture->vault, &window());
+        ClusterProfile attached;
+        attached.settings.source = swimscope::session::AttachSource{.via = "ssh bastion"};
+        remote.editProfile(attached);
+        remote.show();
+        checkDialog(QStringLiteral("connection, attach"), remote);
+        remote.hide();
+        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
+        connection.show();
+        checkDialog(QStringLiteral("connection"), connection);
+        connection.findChild<QPushButton*>("moreButton")->click();
+        checkDialog(QStringLiteral("connection, more"), connection);
+        connection.hide();
+        checkDialog(QStringLiteral("shortcuts"),
+                    [this] { m_fixture->action("actionShortcuts").trigger(); });
+        checkDialog(QStringLiteral("diagnostics"),
+                    [this] { m_fixture->action("actionCopyDiagnostics").trigger(); });
+        checkDialog(QStringLiteral("about"),
+                    [this] { m_fixture->action("actionAbout").trigger(); });
+        ClusterProfile cluster;
+        cluster.name = QString::fromStdString(nodeName(1));
+        cluster.production = true;
+        const ConfirmationContext context(cluster, 240);
+        checkDialog(QStringLiteral("allow sending"),
+                    [&] { confirmAllowSending(context, &window()); });
+        checkDialog(QStringLiteral("join"), [&] {
+            const auto view = MemberViewBuilder("n1").add("n1").build({});
+            const auto planned =
+                swimscope::session::planJoin({}, {.view = view, .mergesClusters = true});
+            JoinDialog dialog(planned.plan, context.name, /*isProduction=*/true, &window());
+            dialog.findChild<QPushButton*>("joinDetailsButton")->click();
+            dialog.exec();
+        });
+        checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
+    }
+
+    void checkJoinModePages() {
+        m_fixture->visitPages([this](const QString& page) {
+            checkWidget(page, window());
+            checkComboBoxes(page, window());
+        });
+        m_fixture->action("actionShowMap").trigger();
+        window().selectNode(std::nullopt);
+        checkWidget(QStringLiteral("map and overview"), window());
+    }
+
+    void checkClusterPanes() {
+        m_fixture->action("actionShowNodes").trigger();
+        checkWidget(QStringLiteral("nodes"), window());
+        m_fixture->action("actionShowMessages").trigger();
+        checkWidget(QStringLiteral("console"), window());
+        m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
+        m_fixture->find<QTableView>("messageTable").selectRow(0);
+        m_fixture->find<QPushButton>("payloadOptionsButton").click();
+        checkWidget(QStringLiteral("messages"), window());
+        checkComboBoxes(QStringLiteral("messages"), window());
+    }
+
+    void checkCompletionPopups() {
+        m_fixture->action("actionShowNodes").trigger();
+        m_fixture->action("actionFind").trigger();
+        for (const char* prefix : {"s", "state:", "name:"}) {
+            auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
+            QVERIFY(field != nullptr);
+            field->clear();
+            QTest::keyClicks(field, QLatin1String(prefix));
+            processEvents();
+            QWidget* popup = QApplication::activePopupWidget();
+            QVERIFY2(popup != nullptr, prefix);
+            checkWidget(QStringLiteral("completions of %1").arg(QLatin1String(prefix)), *popup);
+            popup->hide();
+            field->clear();
+        }
+    }
+
+    void checkMenus() {
+        checkWidget(QStringLiteral("menu bar"), *window().menuBar());
+        for (QMenu* menu : window().menuBar()->findChildren<QMenu*>()) {
+            menu->popup({0, 0});
+            checkMenu(*menu);
+        }
+        m_fixture->action("actionShowNodes").trigger();
+        checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
+    }
+
 private Q_SLOTS:
     void initTestCase() {
         ElidingProxyStyle::install(QStringLiteral("Fusion"));
@@ -301,36 +399,21 @@ private Q_SLOTS:
         }
     }
 
-    void welcomeScreenFits() {
-        checkWidget(QStringLiteral("start page"), window());
-        saveProfiles();
-        checkWidget(QStringLiteral("start page with recent clusters"), window());
+    // Opening a window takes longer than most checks, so the checks of one state share a window.
+    void startPageAndDialogsFit() {
+        checkStartPage();
+        checkMessageBox();
+        checkDialogs();
         verifyNoViolations();
     }
 
-    void joinModePagesFit() {
+    void joinModeFits() {
         populateCluster(AccessMode::Join);
-        m_fixture->visitPages([this](const QString& page) {
-            checkWidget(page, window());
-            checkComboBoxes(page, window());
-        });
-        m_fixture->action("actionShowMap").trigger();
-        window().selectNode(std::nullopt);
-        checkWidget(QStringLiteral("map and overview"), window());
-        verifyNoViolations();
-    }
-
-    void clusterPanesFit() {
-        populateCluster(AccessMode::Join);
-        m_fixture->action("actionShowNodes").trigger();
-        checkWidget(QStringLiteral("nodes"), window());
-        m_fixture->action("actionShowMessages").trigger();
-        checkWidget(QStringLiteral("console"), window());
-        m_fixture->find<FilterBar>("messageFilterBar").setText("dir:in | dir:out");
-        m_fixture->find<QTableView>("messageTable").selectRow(0);
-        m_fixture->find<QPushButton>("payloadOptionsButton").click();
-        checkWidget(QStringLiteral("messages"), window());
-        checkComboBoxes(QStringLiteral("messages"), window());
+        checkMenus();
+        checkCompletionPopups();
+        checkJoinModePages();
+        window().selectNode(NodeName(nodeName(3)));
+        checkClusterPanes();
         verifyNoViolations();
     }
 
@@ -424,82 +507,6 @@ private Q_SLOTS:
         auto& details = m_fixture->find<NodeDetailsView>("nodeDetails");
         window().selectNode("web-1");
         checkWidget(QStringLiteral("Consul details"), details);
-        verifyNoViolations();
-    }
-
-    void completionPopupsFit() {
-        populateCluster(AccessMode::Join);
-        m_fixture->action("actionShowNodes").trigger();
-        m_fixture->action("actionFind").trigger();
-        for (const char* prefix : {"s", "state:", "name:"}) {
-            auto* field = qobject_cast<QLineEdit*>(window().focusWidget());
-            QVERIFY(field != nullptr);
-            field->clear();
-            QTest::keyClicks(field, QLatin1String(prefix));
-            processEvents();
-            QWidget* popup = QApplication::activePopupWidget();
-            QVERIFY2(popup != nullptr, prefix);
-            checkWidget(QStringLiteral("completions of %1").arg(QLatin1String(prefix)), *popup);
-            popup->hide();
-        }
-        verifyNoViolations();
-    }
-
-    void messageBoxesFit() {
-        const QString path = QStringLiteral("/nowhere/") + QString::fromStdString(nodeName(1));
-        checkDialog(QStringLiteral("error"),
-                    [&] { ConfirmDialog::showError(window(), QStringLiteral("Error"), path); });
-        verifyNoViolations();
-    }
-
-    void dialogsFit() {
-        saveProfiles();
-        ConnectionDialog remote(*m_fixture->profiles, *m_fixture->vault, &window());
-        ClusterProfile attached;
-        attached.settings.source = swimscope::session::AttachSource{.via = "ssh bastion"};
-        remote.editProfile(attached);
-        remote.show();
-        checkDialog(QStringLiteral("connection, attach"), remote);
-        remote.hide();
-        ConnectionDialog connection(*m_fixture->profiles, *m_fixture->vault, &window());
-        connection.show();
-        checkDialog(QStringLiteral("connection"), connection);
-        connection.findChild<QPushButton*>("moreButton")->click();
-        checkDialog(QStringLiteral("connection, more"), connection);
-        connection.hide();
-        checkDialog(QStringLiteral("shortcuts"),
-                    [this] { m_fixture->action("actionShortcuts").trigger(); });
-        checkDialog(QStringLiteral("diagnostics"),
-                    [this] { m_fixture->action("actionCopyDiagnostics").trigger(); });
-        checkDialog(QStringLiteral("about"),
-                    [this] { m_fixture->action("actionAbout").trigger(); });
-        ClusterProfile cluster;
-        cluster.name = QString::fromStdString(nodeName(1));
-        cluster.production = true;
-        const ConfirmationContext context(cluster, 240);
-        checkDialog(QStringLiteral("allow sending"),
-                    [&] { confirmAllowSending(context, &window()); });
-        checkDialog(QStringLiteral("join"), [&] {
-            const auto view = MemberViewBuilder("n1").add("n1").build({});
-            const auto planned =
-                swimscope::session::planJoin({}, {.view = view, .mergesClusters = true});
-            JoinDialog dialog(planned.plan, context.name, /*isProduction=*/true, &window());
-            dialog.findChild<QPushButton*>("joinDetailsButton")->click();
-            dialog.exec();
-        });
-        checkDialog(QStringLiteral("broadcast"), [&] { confirmBroadcast(context, &window()); });
-        verifyNoViolations();
-    }
-
-    void menusFit() {
-        populateCluster(AccessMode::Join);
-        checkWidget(QStringLiteral("menu bar"), *window().menuBar());
-        for (QMenu* menu : window().menuBar()->findChildren<QMenu*>()) {
-            menu->popup({0, 0});
-            checkMenu(*menu);
-        }
-        m_fixture->action("actionShowNodes").trigger();
-        checkContextMenu(m_fixture->find<QWidget>("nodeTable"));
         verifyNoViolations();
     }
 };
