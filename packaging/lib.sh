@@ -51,6 +51,8 @@ zig_version=0.15
 # Further options of each call of configure.
 configure_options=()
 
+# Seconds between two lines of progress.
+progress_interval=25
 # Exit status of a test stage that this host cannot run.
 skipped_status=77
 
@@ -75,13 +77,14 @@ fail() {
     exit 1
 }
 
-# run_quietly COMMAND...: prints the command's output only if it fails.
+# run_quietly COMMAND...: shows that the command is running, but prints its output only if it fails.
 run_quietly() {
-    local output
-    if ! output="$("$@" 2>&1)"; then
-        printf '%s\n' "$output" >&2
-        return 1
-    fi
+    local log status=0
+    log="$(mktemp)"
+    "$@" 2>&1 | tee "$log" | condense_progress "" '^$.' . || status=1
+    [ "$status" -eq 0 ] || cat "$log" >&2
+    rm "$log"
+    return "$status"
 }
 
 as_root() {
@@ -373,30 +376,35 @@ compilers() {
 }
 
 # condense_progress NOUN PATTERN [IGNORED_PATTERN]: copies its input, but replaces the lines that
-# match PATTERN with at most one line per 30 seconds. The pattern's first two groups are the numbers
-# of finished and of all items.
+# match PATTERN with one line per progress_interval, also while the input is silent. The pattern's
+# first two groups are the numbers of finished and of all items.
 condense_progress() {
-    local line started=$SECONDS reported=$SECONDS
-    while IFS= read -r line || [ -n "$line" ]; do
+    local line="" part status progress="Still running" started=$SECONDS reported=$SECONDS
+    while true; do
+        if ((SECONDS - reported >= progress_interval)); then
+            reported=$SECONDS
+            echo "   $progress after $((SECONDS - started)) s"
+        fi
+        status=0
+        IFS= read -r -t 1 part || status=$?
+        line+="$part"
+        if ((status > 128)); then
+            continue # The rest of the line has not arrived.
+        fi
         if [[ "$line" =~ $2 ]]; then
-            if ((SECONDS - reported >= 30)); then
-                reported=$SECONDS
-                echo "   ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]} $1 after $((SECONDS - started)) s"
-            fi
-        elif [ -z "${3:-}" ] || ! [[ "$line" =~ $3 ]]; then
+            progress="${BASH_REMATCH[1]} of ${BASH_REMATCH[2]} $1"
+        elif [ -n "$line" ] && { [ -z "${3:-}" ] || ! [[ "$line" =~ $3 ]]; }; then
             printf '%s\n' "$line"
         fi
+        ((status == 0)) || return 0
+        line=""
     done
 }
 
+# Ninja's own status line does not change while a large unit compiles, which can take minutes.
 run_ninja() {
-    export NINJA_STATUS='[%f/%t %es] '
-    # On a terminal, Ninja overwrites one status line.
-    if [ -t 1 ]; then
-        ninja "$@"
-    else
-        ninja "$@" | condense_progress steps '^\[([0-9]+)/([0-9]+) ' '^ninja: (Entering|no work)|^-- '
-    fi
+    NINJA_STATUS='[%f/%t %es] ' ninja "$@" |
+        condense_progress steps '^\[([0-9]+)/([0-9]+) ' '^ninja: (Entering|no work)|^-- '
 }
 
 # build PRESET [TARGET ...]

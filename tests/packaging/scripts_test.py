@@ -224,6 +224,19 @@ class OutputTest(ScriptCase):
         self.assertIn("b ....***Failed", output)
         self.assertLess(len(output.splitlines()), 20)
 
+    def test_progress_continues_while_a_step_is_silent(self):
+        library = self.clone / "packaging/lib.sh"
+        library.write_text(library.read_text("utf-8") + "progress_interval=1\n", "utf-8")
+        release = self.folder / "release"
+        os.mkfifo(release)
+        self.stub("cmake", 'cat "$FOLDER/release"')
+        self.stub("ninja", 'echo "[3/9 1.0s] Building"; cat "$FOLDER/release"')
+        process = self.start("test", "swim")
+        for progress in ("Still running after", "3 of 9 steps after"):
+            self.read_until(process, progress)
+            release.write_text("")
+        self.assertEqual(process.wait(TIMEOUT), 0)
+
     def test_a_skipped_test_fails_a_run_that_requires_all_peers(self):
         self.stub("ctest", "echo '<skipped message=\"no peer\"/>' >build/dev/test-report.xml")
         self.run_script("test")
