@@ -22,7 +22,8 @@ add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.
   papers/study_test.cpp papers/dissemination_model_test.cpp)
 swimscope_use_one_unit(studies_test studies)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
-gtest_discover_tests(studies_test TEST_PREFIX "studies." DISCOVERY_TIMEOUT 60
+set(experiments StudySwim.*:StudyLifeguard.*:StudyDissemination.*)
+gtest_discover_tests(studies_test TEST_PREFIX "studies." TEST_FILTER -${experiments} DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 900)
 add_dependencies(unit_tests swimscope-study studies_test)
 
@@ -36,7 +37,12 @@ endforeach()
 
 set(program $<TARGET_FILE:swimscope-study>)
 add_test(NAME studies.program COMMAND Python3::Interpreter -B
-  ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${program})
+  ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${program} StudyProgramTest)
+# .ci/run runs the experiments from the papers after the default suite.
+add_test(NAME studies.papers.results CONFIGURATIONS full COMMAND studies_test --gtest_filter=${experiments})
+add_test(NAME studies.papers.program CONFIGURATIONS full COMMAND Python3::Interpreter -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${program} PaperExperimentTest)
+set_tests_properties(studies.papers.results studies.papers.program PROPERTIES LABELS papers TIMEOUT 900)
 set(chaos sh ${CMAKE_CURRENT_SOURCE_DIR}/chaos_seeds.sh ${program})
 add_test(NAME studies.chaos_fixed_seeds COMMAND ${chaos} fixed)
 add_test(NAME studies.chaos_random_seeds CONFIGURATIONS full COMMAND ${chaos} random)

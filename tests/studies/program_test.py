@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests the command line of swimscope-study. Usage: program_test.py PROGRAM"""
+"""Tests the command line of swimscope-study. Usage: program_test.py PROGRAM [CLASS]"""
 
 import json
 import subprocess
@@ -48,16 +48,6 @@ class StudyProgramTest(unittest.TestCase):
     def test_explain_prints_one_incident_by_default(self):
         self.assertEqual(run("diagnosis --explain --cause dead").stdout.count("False findings:"), 1)
 
-    def test_paper_experiments_print_their_tables(self):
-        for name, title in (("swim", "Time to first detection"),
-                            ("dissemination", "Effect of the retransmit limit"),
-                            ("lifeguard", "falsePositiveRatio: ")):
-            with self.subTest(name):
-                result = run(f"{name} --quick --seed 3")
-                self.assertEqual(result.returncode, 0, result.stderr)
-                self.assertIn("seed: 3\n", result.stdout)
-                self.assertIn(title, result.stdout)
-
     def test_write_error_is_reported(self):
         with open("/dev/full", "w", encoding="ascii") as full:
             result = run("diagnosis --explain --cause dead", stdout=full)
@@ -70,6 +60,18 @@ class StudyProgramTest(unittest.TestCase):
                           "ablation --cause healthy"):
             with self.subTest(arguments):
                 self.assertEqual(run(arguments).returncode, 2)
+
+
+class PaperExperimentTest(unittest.TestCase):
+    def test_paper_experiments_print_their_tables(self):
+        for name, title in (("swim", "Time to first detection"),
+                            ("dissemination", "Effect of the retransmit limit"),
+                            ("lifeguard", "falsePositiveRatio: ")):
+            with self.subTest(name):
+                result = run(f"{name} --quick --seed 3")
+                self.assertEqual(result.returncode, 0, result.stderr)
+                self.assertIn("seed: 3\n", result.stdout)
+                self.assertIn(title, result.stdout)
 
 
 if __name__ == "__main__":
