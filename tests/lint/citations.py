@@ -14,7 +14,7 @@ LINK = re.compile(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]+))?\)")
 NUMBER = re.compile(r"\d+(?:\.\d+)*")
 HEADING = re.compile(r"^#+ +(.+?)\s*$", re.MULTILINE)
 # The protocol reference and the library guide also name Go identifiers.
-PAGE = re.compile(r"docs/(internals/(architecture|diagnosis|simulator)|CONTRIBUTING|SECURITY)\.md$"
+PAGE = re.compile(r"docs/(internals/(architecture|diagnosis|security|simulator)|CONTRIBUTING|SECURITY)\.md$"
                   r"|(engine|gui|tests)/README\.md$")
 # An identifier, a file, or a path such as `sim/cluster` or `tests/interop/test_*.py`.
 NAMED = re.compile(r"`([A-Za-z_]\w*(?:(?:::|/)[\w*]+)*(?:\.(?:h|cpp|py|inc|proto|txt))?/?)`")

@@ -474,8 +474,8 @@ def _parity_row(tree, tests, place, where, evidence):
 
 
 def security_tests(tree):
-    """Each test that the security policy names for a promise exists."""
-    path = "docs/SECURITY.md"
+    """Each test that the security internals name for a promise exists."""
+    path = "docs/internals/security.md"
     file = tree.root / path
     text = file.read_text(encoding="utf-8") if file.exists() else ""
     tests = _named_tests(tree)

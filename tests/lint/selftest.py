@@ -332,11 +332,11 @@ class ParityRule(RuleTest):
 
 class SecurityTestsRule(RuleTest):
     def test_named_tests_must_exist(self):
-        self.assertViolates(rules.security_tests, "docs/SECURITY.md", "(test: `A.Gone`)\n")
+        self.assertViolates(rules.security_tests, "docs/internals/security.md", "(test: `A.Gone`)\n")
         for names, count in [("`A.Works`, `tests/engine/a_test.cpp`", 0), ("`A.Gone`", 1),
                              ("`A.Works`,\n`tests/gone.py`", 1)]:
             files = {"tests/engine/a_test.cpp": "TEST(A, Works) {}\n",
-                     "docs/SECURITY.md": f"A promise (test: {names}).\n"}
+                     "docs/internals/security.md": f"A promise (test: {names}).\n"}
             self.assertEqual(len(self.found(rules.security_tests, files)), count, names)
 
 
