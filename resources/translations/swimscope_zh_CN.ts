@@ -4606,10 +4606,6 @@
             <translation>应答最多延迟了 {0}，随后集中到达</translation>
         </message>
         <message>
-            <source>RTT between the stalls is {0}</source>
-            <translation>未停顿时的 RTT 为 {0}</translation>
-        </message>
-        <message>
             <source>Check {0} for CPU throttling, swapping, garbage collection pauses and CPU steal. Peers suspect a node that stalls for longer than a probe interval.</source>
             <translation>请检查 {0} 是否存在 CPU 限流、内存交换、垃圾回收停顿或 CPU 窃取（steal）。节点停顿超过一个探测间隔，就会被其他节点怀疑。</translation>
         </message>
@@ -9826,16 +9822,16 @@
             <translation>由于本地节点不会转发广播，该程序可能丢失广播，例如转发的写请求。</translation>
         </message>
         <message>
-            <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}. Swimscope cannot distinguish these causes.</source>
-            <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。Swimscope 无法区分这些原因。</translation>
-        </message>
-        <message>
             <source>Raft in {0}: no known leader</source>
             <translation>{0} 的 Raft：没有已知的 leader</translation>
         </message>
         <message>
             <source>Listed as a Raft peer by at least one server</source>
             <translation>至少一台服务器将其列为 Raft 对等节点</translation>
+        </message>
+        <message>
+            <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}.</source>
+            <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
         </message>
     </context>
     <context>

@@ -74,7 +74,7 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     } else if (!hasExited) {
         finding.advice(
             phrase("Check that the host of {0} is up, and that no firewall blocks inbound TCP and "
-                   "UDP on its gossip port {1}. Swimscope cannot distinguish these causes.",
+                   "UDP on its gossip port {1}.",
                    name, status.address().port));
     } else if (node.facts.has(Fact::RemovedServer)) {
         finding.advice(phrase("Restart {0} with its data directory.", name));

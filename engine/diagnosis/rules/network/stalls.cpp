@@ -11,7 +11,6 @@ void reportStalls(const RuleContext& context, const NodeEvidence& node, FindingB
         .eventAt(context.store.paths.find(node.name())->stalls.back().endedAt)
         .evidence(phrase("Acks were delayed by up to {0} and then arrived in a burst",
                          formatDuration(path.longestStall)))
-        .evidence(phrase("RTT between the stalls is {0}", formatDuration(path.rtt)))
         .advice(phrase("Check {0} for CPU throttling, swapping, garbage collection pauses and CPU "
                        "steal. Peers suspect a node that stalls for longer than a probe interval.",
                        node.name()));
