@@ -334,6 +334,12 @@ void JournalWriter::write(JournalEntry entry) {
         }
     }
     append(std::move(entry));
+    // The recoveries that ended an incident must not follow its end.
+    if (incident && incident->kind == JournalKind::IncidentResolved) {
+        for (JournalEntry& summary : m_summarizer.takeSummaries(m_now, /*isFinal=*/true)) {
+            append(std::move(summary));
+        }
+    }
     if (incident) {
         append(*std::move(incident));
     }

@@ -261,6 +261,21 @@ TEST_P(RackJournal, FailsInAboutTenRowsThatRecordAllNodes) {
     EXPECT_LT(listEntries(recovery).size(), kRackSize) << formatRows(recovery);
     EXPECT_EQ(count(events::JournalKind::IncidentResolved), 1) << formatRows(recovery);
 
+    std::set<std::string> awaitingSummary;
+    for (const events::FeedRecord& record : recovery) {
+        const auto* entry = record.as<JournalEntry>();
+        if (!entry) {
+            continue;
+        }
+        if (entry->kind == events::JournalKind::IncidentResolved) {
+            EXPECT_TRUE(awaitingSummary.empty()) << formatRows(recovery);
+        } else if (entry->kind == events::JournalKind::Restarted && entry->isRoutine) {
+            awaitingSummary.insert(entry->node());
+        } else if (entry->text.english().starts_with("Also restarted")) {
+            awaitingSummary.clear();
+        }
+    }
+
     const std::ptrdiff_t earlierDeaths = count(events::JournalKind::Died);
     inject(sim::Kill{3}, 45s);
     EXPECT_EQ(count(events::JournalKind::Died), earlierDeaths + 1) << "a single death has its row";
