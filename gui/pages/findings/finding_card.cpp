@@ -162,7 +162,9 @@ void FindingCard::refresh() {
     const recording::RecordedIncident& incident = m_model.incidentAt(m_row);
     const recording::FindingSpan& span = currentSpan();
     const diagnosis::Finding& finding = span.finding;
-    m_title->setText(translateCapitalized(finding.text));
+    // The lead of a group is an arbitrary one of its nodes, so it stands for the whole incident.
+    const bool isLead = &span == incident.lead;
+    m_title->setText(translateCapitalized(isLead ? incident.heading : finding.text));
     m_glyph->setGlyph(severityGlyph(finding.severity));
     m_state->setText(QStringLiteral("%1 · %2").arg(FindingsModel::severityLabel(finding.severity),
                                                    m_model.formatState(m_row, span)));
@@ -172,8 +174,7 @@ void FindingCard::refresh() {
         span.isResolved ? Acknowledgment() : m_model.acknowledgmentAt(m_row);
     RowMenu::updateAcknowledgeButton(*m_acknowledge, acknowledgment);
     listFindings(incident, span);
-    // The lead of a group is an arbitrary one of its nodes.
-    const base::Phrase& advice = &span == incident.lead ? incident.advice : finding.advice;
+    const base::Phrase& advice = isLead ? incident.advice : finding.advice;
     m_advice->setLines(
         {span.isResolved ? QString() : translatePhrase(m_model.domain().shorten(advice))});
     m_candidates->setLines(translatePhrase(diagnosis::formatCandidates(finding.candidates)));

@@ -95,6 +95,7 @@ private Q_SLOTS:
         QCOMPARE(visibleText("findingTitle"), "Node h is down");
         QVERIFY(visibleText("findingCandidates0").contains("pings"));
         QTest::keyClick(&find<QComboBox>("incidentFindings"), Qt::Key_Up);
+        QCOMPARE(visibleText("findingTitle"), "2 nodes down: g and h");
         QVERIFY(visibleText("findingAdvice0").startsWith("Check g and h for a common cause"));
         QCOMPARE(visibleText("findingCandidates0"), "");
         QCOMPARE(m_page->rowContext().members, NodeNames({"g", "h"}));
