@@ -270,7 +270,7 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
     m_recipients->setRecipients(message.nodes);
     m_serfFields->load(message);
     m_envelopeChoice = message.envelope;
-    m_editor->setPayload(message.payload);
+    m_editor->replacePayload(message.payload);
 }
 
 void MessageComposer::editMessage(const OutgoingMessage& message) {
@@ -281,6 +281,7 @@ void MessageComposer::editMessage(const OutgoingMessage& message) {
 }
 
 void MessageComposer::clearDraft() {
+    m_editor->setPayload({});
     setMessage({});
     m_showOptions->setChecked(false);
     m_envelopeChoice.reset();

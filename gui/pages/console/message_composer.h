@@ -53,7 +53,7 @@ public:
     /// Makes `node` the recipient of an empty draft, or withdraws the suggestion for nullopt. Never
     /// replaces recipients that the user has entered or has sent a message to.
     void suggestRecipient(const std::optional<NodeName>& node);
-    /// Replaces the whole draft.
+    /// Replaces the whole draft. Undo restores the previous payload.
     void setMessage(const OutgoingMessage& message);
     /// Like setMessage(), for the edit of a listed message. Expands the editor for a structured
     /// payload.

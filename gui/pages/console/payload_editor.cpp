@@ -205,17 +205,23 @@ PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
 void PayloadEditor::decodeAs(const Source& source) {
     const bool isOtherFormat =
         source.syntax != m_shown.syntax || source.typeByte != m_shown.typeByte;
-    m_content.source = m_shown;
-    m_readings << m_content;
-    m_content.source = isOtherFormat ? prepareSource(source) : source;
-    m_readings << m_content;
+    Content content = m_content;
+    content.source = isOtherFormat ? prepareSource(source) : source;
     const int position = m_text->verticalScrollBar()->value();
+    replaceContent(content);
+    m_text->verticalScrollBar()->setValue(position);
+}
+
+void PayloadEditor::replaceContent(const Content& content) {
+    m_content.source = m_shown;
+    m_readings.insert(m_text->document()->availableUndoSteps(), m_content);
+    m_content = content;
     const QSignalBlocker blocker(m_text);
     QTextCursor all(m_text->document());
     all.select(QTextCursor::Document);
-    all.insertText(QString::fromStdString(m_content.source->text));
-    showEncoding(*m_content.source);
-    m_text->verticalScrollBar()->setValue(position);
+    all.insertText(QString::fromStdString(content.source->text));
+    m_readings.insert(m_text->document()->availableUndoSteps(), content);
+    showEncoding(*content.source);
 }
 
 PayloadEditor::Content PayloadEditor::toContent(const app_protocols::EncodedPayload& encoded,
@@ -267,6 +273,16 @@ void PayloadEditor::setPayload(const QByteArray& bytes) {
     m_content = {.bytes = bytes};
     m_text->verticalScrollBar()->setValue(0);
     showReading(prepareSource(app_protocols::toReadableSource(toBytesView(bytes))));
+}
+
+void PayloadEditor::replacePayload(const QByteArray& bytes) {
+    if (m_view == File || m_shown.text.empty()) {
+        setPayload(bytes);
+        return;
+    }
+    const Source source = prepareSource(app_protocols::toReadableSource(toBytesView(bytes)));
+    replaceContent({.bytes = bytes, .source = source});
+    m_text->moveCursor(QTextCursor::Start);
 }
 
 void PayloadEditor::setInput(const Source& source) {
@@ -371,8 +387,9 @@ QString PayloadEditor::checkView(View view) const {
     }
     if (!m_content.error.isEmpty()) {
         // The text of a decoded payload is a notation, which the peer would not understand.
-        const bool isNotation =
-            !m_shown.sample.empty() || m_shown.text.find("(\"") != std::string::npos;
+        const bool isDecoded =
+            !m_shown.sample.empty() && m_shown.text.find_first_of("{[") != std::string::npos;
+        const bool isNotation = isDecoded || m_shown.text.find("(\"") != std::string::npos;
         const bool canKeepAsText = m_view == Json && view == Text && !isNotation;
         return canKeepAsText ? QString() : tr("Correct or remove the invalid input first");
     }
@@ -430,9 +447,9 @@ void PayloadEditor::applyEdit() {
     if (source == m_shown) {
         return;
     }
-    const auto reading = std::ranges::find_if(
-        m_readings, [&source](const Content& each) { return each.source->text == source.text; });
-    if (reading != m_readings.end() && source.text != m_shown.text) {
+    const auto reading = m_readings.constFind(m_text->document()->availableUndoSteps());
+    if (reading != m_readings.constEnd() && reading->source->text == source.text &&
+        source.text != m_shown.text) {
         m_content = *reading;
         showEncoding(*m_content.source);
         return;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QFrame>
+#include <QMap>
 #include <optional>
 
 #include "engine/app_protocols/payload_source.h"
@@ -52,6 +53,8 @@ public:
     QString inputError() const { return m_content.error; }
     /// Shows `bytes` in the most readable view.
     void setPayload(const QByteArray& bytes);
+    /// Like setPayload(), but Undo restores the previous text and its format.
+    void replacePayload(const QByteArray& bytes);
     /// Returns the input with its format. Nullopt for a file.
     const std::optional<app_protocols::PayloadSource>& input() const { return m_content.source; }
     void setInput(const app_protocols::PayloadSource& source);
@@ -88,6 +91,8 @@ private:
     void showReading(const Source& source);
     /// Like showReading(), as a step that Undo reverts.
     void decodeAs(const Source& source);
+    /// Shows `content`, which must have a source, as a step that Undo reverts.
+    void replaceContent(const Content& content);
     /// Returns the form in which the editor shows an unedited source.
     Source prepareSource(const Source& source) const;
     QWidget* makeTextPane(const QString& name, const QString& title);
@@ -125,8 +130,9 @@ private:
     Source m_shown;
     Content m_content;
     Content m_contentBeforeFile;
-    /// The contents before and after each decodeAs(). Undo and Redo restore only their text.
-    QList<Content> m_readings;
+    /// The contents before and after each replaceContent(), by their position in the undo history.
+    /// Undo and Redo restore only their text.
+    QMap<int, Content> m_readings;
     bool m_usesFieldNotation = false;
     bool m_isText = true;
     bool m_isExpanded = false;

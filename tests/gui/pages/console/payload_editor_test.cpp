@@ -204,6 +204,33 @@ private Q_SLOTS:
         QVERIFY(!button(Text).isEnabled());
     }
 
+    void keepsTextThatReplacesADecodedPayload() {
+        m_editor->setPayload("\x81\xa1k\x01");
+        m_editor->textEdit().selectAll();
+        QTest::keyClicks(&m_editor->textEdit(), "flush");
+        button(Text).click();
+        QCOMPARE(bytes(), QByteArray("flush"));
+    }
+
+    void undoRestoresAReplacedPayload() {
+        QTest::keyClicks(&m_editor->textEdit(), "[1]");
+        m_editor->replacePayload("\x81\xa1k\x01");
+        QCOMPARE(bytes(), QByteArray("\x81\xa1k\x01"));
+        m_editor->textEdit().undo();
+        QCOMPARE(bytes(), QByteArray("[1]"));
+        QVERIFY(button(Text).isChecked());
+    }
+
+    void retypingAReplacedTextDoesNotRestoreItsTypeByte() {
+        m_editor->setInput({.syntax = swimscope::app_protocols::PayloadSource::Syntax::Text,
+                            .text = "ping",
+                            .typeByte = 3});
+        m_editor->replacePayload("flush");
+        m_editor->textEdit().selectAll();
+        QTest::keyClicks(&m_editor->textEdit(), "ping");
+        QCOMPARE(bytes(), QByteArray("ping"));
+    }
+
     void showsAFileInAnotherView() {
         QTemporaryFile file;
         QVERIFY(file.open());
