@@ -116,8 +116,8 @@ TEST(LabRun, ReadsFilesWithAByteOrderMark) {
 }
 
 TEST(LabRun, ReplaysTheRunsOfEarlierReleases) {
-    for (const char* path :
-         {SWIMSCOPE_VECTORS "/lab_0.3.0.run", SWIMSCOPE_VECTORS "/lab_0.4.0.run"}) {
+    for (const char* path : {SWIMSCOPE_VECTORS "/lab_0.3.0.run", SWIMSCOPE_VECTORS "/lab_0.4.0.run",
+                             SWIMSCOPE_VECTORS "/lab_0.6.0.run"}) {
         SCOPED_TRACE(path);
         std::ostringstream file;
         file << std::ifstream(path).rdbuf();

@@ -152,14 +152,19 @@ TEST_F(RecordingProgram, ContinuesAndReadsTheHistoryOfRelease030) {
     EXPECT_TRUE(has(output, "Network partition") && has(output, "role=cache"));
 }
 
-TEST_F(RecordingProgram, ContinuesAndReadsTheHistoryOfRelease040) {
-    const std::string fixture = folder + "/history.swimscope";
-    std::filesystem::copy_file(SWIMSCOPE_VECTORS "/history_0.4.0.swimscope", fixture);
-    ASSERT_TRUE(recording::StoreWriter::open(fixture, "test", /*hasPayloads=*/false));
-    ASSERT_EQ(replay({fixture}), 0) << errors;
-    EXPECT_TRUE(has(output, "Node down: web-3"));
-    ASSERT_EQ(report({fixture}), 0) << errors;
-    EXPECT_TRUE(has(output, "Node down: web-3"));
+TEST_F(RecordingProgram, ContinuesAndReadsTheHistoriesOfLaterReleases) {
+    for (const auto& [name, title] :
+         {std::pair("/history_0.4.0.swimscope", "Node down: web-3"),
+          std::pair("/history_0.6.0.swimscope", "Node down: payment-service-03")}) {
+        SCOPED_TRACE(name);
+        const std::string fixture = folder + name;
+        std::filesystem::copy_file(std::string(SWIMSCOPE_VECTORS) + name, fixture);
+        ASSERT_TRUE(recording::StoreWriter::open(fixture, "test", /*hasPayloads=*/false));
+        ASSERT_EQ(replay({fixture}), 0) << errors;
+        EXPECT_TRUE(has(output, title));
+        ASSERT_EQ(report({fixture}), 0) << errors;
+        EXPECT_TRUE(has(output, title));
+    }
 }
 
 }  // namespace
