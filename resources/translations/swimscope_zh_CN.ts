@@ -8894,10 +8894,6 @@
             <translation>{0}；未检查 UDP</translation>
         </message>
         <message>
-            <source>Swimscope stopped its routine pings, because the acks take broadcasts from this program. RTT and UDP are not measured unless the pings are resumed.</source>
-            <translation>Swimscope 已停止例行 ping，因为应答会占用此程序的广播。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
-        </message>
-        <message>
             <source>no longer checked</source>
             <translation>不再检查</translation>
         </message>
@@ -9450,14 +9446,6 @@
             <translation>未测试链路：端口转发不支持 UDP</translation>
         </message>
         <message>
-            <source>UDP not tested: pings can take broadcasts from this program</source>
-            <translation>未测试 UDP：ping 可能占用此程序的广播</translation>
-        </message>
-        <message>
-            <source>Links not tested: indirect probes can take broadcasts from this program</source>
-            <translation>未测试链路：间接探测可能占用此程序的广播</translation>
-        </message>
-        <message>
             <source>Serf statuses not looked up without UDP, so a node stuck in leaving can be missed</source>
             <translation>没有 UDP 时无法查询 Serf 状态，可能漏掉卡在“正在离开”状态的节点</translation>
         </message>
@@ -9468,10 +9456,6 @@
         <message>
             <source>The local node probably crashed {0}, which stopped listening within seconds of a join or edit. Nodes that learn of it through gossip can crash too. Swimscope switched to Observe mode and will not rejoin by itself. Check the program&apos;s log for the cause.</source>
             <translation>{0} 在加入或修改后的几秒内停止监听，很可能是本地节点导致了崩溃。通过 gossip 获知本地节点的其他节点也可能崩溃。Swimscope 已切换到观察模式，不会自动重新加入。请在该程序的日志中查找原因。</translation>
-        </message>
-        <message>
-            <source>Swimscope stopped its UDP probes, because acks are missing and each lost ack can take broadcasts from this program. Resume the pings to test UDP again.</source>
-            <translation>节点的应答没有到达，而每个丢失的应答都可能占用此程序的广播，因此 Swimscope 已停止 UDP 探测。恢复 ping 可重新测试 UDP。</translation>
         </message>
         <message>
             <source>No node responds over UDP, so RTT is unavailable. Swimscope keeps retrying.</source>
@@ -9832,6 +9816,22 @@
         <message>
             <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}.</source>
             <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
+        </message>
+        <message>
+            <source>UDP not tested: pings could make nodes miss broadcasts</source>
+            <translation>未测试 UDP：ping 可能导致节点漏收广播</translation>
+        </message>
+        <message>
+            <source>Links not tested: indirect probes could make nodes miss broadcasts</source>
+            <translation>未测试链路：间接探测可能导致节点漏收广播</translation>
+        </message>
+        <message>
+            <source>Swimscope stopped its UDP probes, because their acks do not arrive. Acks carry this program&apos;s broadcasts, which are then lost. Resume the pings to test UDP again.</source>
+            <translation>UDP 探测的应答没有到达，应答里捎带的广播也会随之丢失，因此 Swimscope 已停止 UDP 探测。恢复 ping 可重新测试 UDP。</translation>
+        </message>
+        <message>
+            <source>Swimscope stopped its routine pings, because nodes could otherwise miss broadcasts. RTT and UDP are not measured unless the pings are resumed.</source>
+            <translation>为免节点漏收广播，Swimscope 已停止例行 ping。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
         </message>
     </context>
     <context>
@@ -14381,16 +14381,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>恢复 ping</translation>
         </message>
         <message>
-            <source>Swimscope stopped its pings, because they can take broadcasts from this program. If you resume them, a node can miss a broadcast unless the program relays it.</source>
-            <translation>ping 可能占用此程序的广播，因此 Swimscope 已停止 ping。恢复后，除非程序转发广播，否则节点可能漏收。</translation>
-        </message>
-        <message>
             <source>Show saved history</source>
             <translation>显示已保存的历史</translation>
         </message>
         <message>
             <source>Waiting for a response</source>
             <translation>正在等待响应</translation>
+        </message>
+        <message>
+            <source>Swimscope stopped its pings, because each ack uses up retransmissions of this program&apos;s broadcasts. Resume the pings only if the program relays broadcasts.</source>
+            <translation>每个应答都会用掉此程序广播的重传次数，因此 Swimscope 已停止 ping。仅当程序会转发广播时，才建议恢复 ping。</translation>
         </message>
     </context>
     <context>

@@ -218,10 +218,10 @@ private:
                 addPings();
             } else {
                 add(Kind::Udp, State::NotChecked,
-                    phrase("UDP not tested: pings can take broadcasts from this program"));
+                    phrase("UDP not tested: pings could make nodes miss broadcasts"));
             }
             add(Kind::Links, State::NotChecked,
-                phrase("Links not tested: indirect probes can take broadcasts from this program"));
+                phrase("Links not tested: indirect probes could make nodes miss broadcasts"));
             return;
         }
         if (!m_store.probingSince) {

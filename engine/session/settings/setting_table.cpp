@@ -627,7 +627,8 @@ std::vector<Setting> makeRows() {
          "Poll hosts outside the subnets of the given addresses, even if there are more than 256"},
         {"always_ping", bindField(&S::alwaysPing, flag),
          kNode | kStatus | kGui | kProfile | kRemote, kEngines, "",
-         "Keep pinging while observing, even if the acks take broadcasts from an unknown program"},
+         "Keep pinging while observing, even if nodes of an unknown program can then miss "
+         "broadcasts"},
         {"ping_rate", bindField(&S::pingRate, RequestRateFormat{}), kRemote, kEngines},
         {"probe_rate", bindField(&S::probeRate, RequestRateFormat{}), kRemote, kEngines},
         {"reverse_probes", bindField(&S::allowReverseProbes, flag), kRemote, kEngines},

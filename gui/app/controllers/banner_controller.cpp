@@ -94,9 +94,9 @@ void BannerController::addPingBanner() {
         const bool isObserving = m_status.connectionState().mode == AccessMode::Observe;
         QString text;
         if (isLive && isObserving && m_status.cluster().arePingsStopped) {
-            text = tr(
-                "Swimscope stopped its pings, because they can take broadcasts from this program. "
-                "If you resume them, a node can miss a broadcast unless the program relays it.");
+            text =
+                tr("Swimscope stopped its pings, because each ack uses up retransmissions of this "
+                   "program's broadcasts. Resume the pings only if the program relays broadcasts.");
         }
         setDisabledReason(*resume, m_status.commandBlockReason());
         banner->setMessage(

@@ -579,16 +579,15 @@ void ClusterMonitor::updateUdpProbing(base::Instant now) {
     }
     m_probes.setStoppedProbes(stopped);
     if (stopped == StoppedProbes::All) {
-        notifyOnce(
-            events::SessionNotice::Severity::Warning,
-            base::phrase("Swimscope stopped its UDP probes, because acks are missing and each "
-                         "lost ack can take broadcasts from this program. Resume the pings "
-                         "to test UDP again."));
+        notifyOnce(events::SessionNotice::Severity::Warning,
+                   base::phrase("Swimscope stopped its UDP probes, because their acks do not "
+                                "arrive. Acks carry this program's broadcasts, which are then "
+                                "lost. Resume the pings to test UDP again."));
     } else if (stopped == StoppedProbes::Routine) {
-        notifyOnce(events::SessionNotice::Severity::Info,
-                   base::phrase("Swimscope stopped its routine pings, because the acks take "
-                                "broadcasts from this program. RTT and UDP are not measured unless "
-                                "the pings are resumed."));
+        notifyOnce(
+            events::SessionNotice::Severity::Info,
+            base::phrase("Swimscope stopped its routine pings, because nodes could otherwise miss "
+                         "broadcasts. RTT and UDP are not measured unless the pings are resumed."));
     } else if (settings.mode == AccessMode::Observe && m_polls.isRunning()) {
         m_probes.startSampling();
     }
