@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/bytes.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/status_json.h"
 #include "engine/diagnosis/thresholds.h"
@@ -68,7 +69,7 @@ std::string FindingLog::summarize(const diagnosis::ClusterStatus& status, const 
         text += base::formatTime(now.wall, base::TimeStyle::Millisecond) + " " +
                 incidentHeadingText(incident, m_style.text);
         if (incident.isActive() && incident.advice != incident.lead->advice) {
-            text += "    -> " + printable(incident.advice.english()) + "\n";
+            text += "    -> " + base::printable(incident.advice.english()) + "\n";
         }
         if (*omitted > 0) {
             text += "    " + omissionText(*omitted, "similar line", m_style.allOption);
