@@ -6,6 +6,7 @@
 #include <arpa/inet.h>
 
 #include "engine/base/base64_groups.h"
+#include "engine/base/rewording.h"
 #include "engine/platform/network.h"
 #include "engine/wire/aes_gcm.h"
 #include "engine/wire/checksum.h"
@@ -91,6 +92,11 @@ Bytes decodeBase64Groups(std::string_view groups) {
     Bytes bytes(groups.size() / 4 * 3);
     zigDecodeBase64(Span(groups), Span(bytes));
     return bytes;
+}
+
+/// Only the CLI sets rewordings.
+std::string reword(std::string text) {
+    return text;
 }
 
 }  // namespace swimscope::base
