@@ -169,7 +169,7 @@ TEST_F(StoppedPings, IncludeAllProbesIfNoNodeHasEverAcked) {
     observe();
     laptop.cluster.runFor(20s);
     EXPECT_TRUE(headline().starts_with("UDP blocked")) << headline();
-    EXPECT_TRUE(laptop.hasReported("acks are missing")) << laptop.transcript();
+    EXPECT_TRUE(laptop.hasReported("acks do not arrive")) << laptop.transcript();
     EXPECT_LT(packets, 70u);
     EXPECT_EQ(countPackets(), 0u);
 
@@ -217,7 +217,7 @@ TEST_F(StoppedPings, LeaveTheRetriesToAService) {
 TEST_F(StoppedPings, IncludeAllProbesIfAcksAreLostLater) {
     observe();
     laptop.host.setUdpBlocked(true);
-    ASSERT_TRUE(laptop.await([&] { return laptop.hasReported("acks are missing"); }));
+    ASSERT_TRUE(laptop.await([&] { return laptop.hasReported("acks do not arrive"); }));
     EXPECT_EQ(countPackets(), 0u);
     EXPECT_TRUE(headline().starts_with("UDP blocked")) << headline();
 }
@@ -225,7 +225,7 @@ TEST_F(StoppedPings, IncludeAllProbesIfAcksAreLostLater) {
 TEST_F(StoppedPings, IncludeAllProbesIfOneNodeAcksOnlyItsPeers) {
     observe();
     laptop.host.dropUdpFrom(laptop.cluster.addressOf(3));
-    ASSERT_TRUE(laptop.await([&] { return laptop.hasReported("acks are missing"); }));
+    ASSERT_TRUE(laptop.await([&] { return laptop.hasReported("acks do not arrive"); }));
     EXPECT_EQ(countPackets(), 0u);
     EXPECT_TRUE(headline().starts_with("UDP blocked: n-0003")) << headline();
 }
