@@ -274,10 +274,11 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
 }
 
 void MessageComposer::editMessage(const OutgoingMessage& message) {
-    setMessage(message);
+    // Expanding comes first, because it rewrites the text and thereby clears the undo history.
     if (app_protocols::toJsonSource(toBytesView(message.payload))) {
         m_showOptions->setChecked(true);
     }
+    setMessage(message);
 }
 
 void MessageComposer::clearDraft() {

@@ -238,6 +238,15 @@ private Q_SLOTS:
         QCOMPARE(editor().blockCount(), 4);
     }
 
+    void undoRestoresTheDraftThatAMessageReplaced() {
+        QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        QTest::keyClicks(&editor(), "flush all");
+        m_composer->editMessage({{"db-1"}, R"({"k":1})"});
+        QTest::keyClick(&editor(), Qt::Key_Z, Qt::ControlModifier);
+        pressCtrlEnter();
+        QCOMPARE(first(sent).payload, QByteArray("flush all"));
+    }
+
     void preservesWhitespace() {
         for (const QByteArray bytes : {" a\xc2\xa0z\n\t", "a\r\nz"}) {
             QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
