@@ -237,6 +237,8 @@ void ConnectionDialog::save() {
     m_baseline.settings.keys = keys;
     m_form->onSaved(saved.name);
     m_profiles->setSelectedId(saved.id);
+    // Disabling Save would pass the focus to the next button, where a space connects or joins.
+    setFocus();
     validate();
 }
 

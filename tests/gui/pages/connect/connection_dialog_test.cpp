@@ -207,6 +207,21 @@ private Q_SLOTS:
         QCOMPARE(keyring.entries.size(), 1);
     }
 
+    void typingAfterSaveDoesNotConnect() {
+        QTemporaryDir directory;
+        ProfileStore store(directory.path());
+        ConnectionDialog dialog(store, m_vault);
+        dialog.editProfile({});
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog));
+        dialog.findChild<QLineEdit*>("seedsEdit")->setText("a:1");
+        auto* save = dialog.findChild<QPushButton*>("saveButton");
+        save->setFocus();
+        save->click();
+        QTest::keyClick(dialog.focusWidget(), Qt::Key_Space);
+        QVERIFY(dialog.isVisible());
+    }
+
     void loadsGivenProfile() {
         ClusterProfile profile;
         ConnectionSettings& settings = profile.settings;
