@@ -5005,7 +5005,7 @@
         </message>
         <message>
             <source>Cannot replay: the recording is empty</source>
-            <translation>无法重放：录制数据为空</translation>
+            <translation>无法回放：录制数据为空</translation>
         </message>
         <message>
             <source>{0} min {1} s</source>
@@ -11969,7 +11969,7 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         </message>
         <message>
             <source>Replay: %1 - Swimscope</source>
-            <translation>重放：%1 - Swimscope</translation>
+            <translation>回放：%1 - Swimscope</translation>
         </message>
         <message>
             <source>Switch or edit the connection</source>
@@ -13254,7 +13254,7 @@ Samples: %4 (latest %5 ago)</source>
         </message>
         <message>
             <source>Replay of %1</source>
-            <translation>重放：%1</translation>
+            <translation>回放：%1</translation>
         </message>
         <message>
             <source>Recording and notifications continue. Sending is off.</source>
