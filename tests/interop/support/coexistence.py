@@ -24,7 +24,8 @@ FIRST_PROBES = 2 * NODE_COUNT + NODE_COUNT * (NODE_COUNT - 1)
 JOIN_CHECK_PACKETS = 3
 # The purposes of the steps, which a control with a restrictive Config can fail to achieve.
 REQUESTED_CALLBACKS = {"message": {'NotifyMsg("udp")'},
-                       "join": {'NotifyMsg("broadcast")', "NotifyLeave(stranger)"}}
+                       "join": {'NotifyMsg("broadcast")', "NotifyLeave(stranger)",
+                                "NotifyPingComplete(stranger)"}}
 # A session first polls with memberlist's framing, which a TCP transport rejects.
 FRAMING_ERROR = ("ERR", "unknown connection type N")
 # Gossip targets are random, so the shares of the packets that two strangers take are compared only
