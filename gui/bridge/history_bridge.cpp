@@ -244,6 +244,23 @@ void HistoryBridge::step(bool forward) {
     takeStep();
 }
 
+void HistoryBridge::seekToEntry(const events::JournalEntry& entry) {
+    if (!m_model.isAvailable()) {
+        return;
+    }
+    read([entry](StoreReader& store) { return store.findVerdictTime(entry); }, this,
+         [this, source = std::weak_ptr(m_source)](const base::Result<base::WallTime>& time) {
+             if (source.lock() != m_source) {
+                 return;
+             }
+             if (time) {
+                 m_model.seek(*time);
+             } else {
+                 reportError(time.error().phrase());
+             }
+         });
+}
+
 void HistoryBridge::takeStep() {
     if (!m_model.isAvailable() || (m_pendingSteps > 0 && !m_model.cursor())) {
         m_pendingSteps = 0;

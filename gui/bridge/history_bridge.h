@@ -37,6 +37,8 @@ public:
     void noteChange(base::WallTime time) { m_lastChange = time; }
     /// Moves the cursor to the next or previous event. After the last event, it goes live.
     void step(bool forward);
+    /// Moves the cursor to the first instant at which the pages show what `entry` reports.
+    void seekToEntry(const events::JournalEntry& entry);
     /// Returns true while a summary, a replay or a step is being read.
     bool isLoading() const;
     /// Makes the running and queued reads fail with an error.

@@ -10376,8 +10376,8 @@
             <translation>常规事件</translation>
         </message>
         <message>
-            <source>Earlier messages need a replay.</source>
-            <translation>更早的消息需回放查看。</translation>
+            <source>Double-click an event to see earlier messages.</source>
+            <translation>双击事件可查看更早的消息。</translation>
         </message>
         <message>
             <source>Older rows were discarded.</source>

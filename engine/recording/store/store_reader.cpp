@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
+#include "engine/events/journal_text.h"
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/export.h"
 #include "engine/recording/store/files.h"
@@ -129,6 +131,25 @@ base::Result<std::optional<base::WallTime>> StoreReader::findAdjacentEvent(base:
                      {time}, [&](const storage::Row& row) { found = row.time(0); });
         return found;
     });
+}
+
+base::Result<base::WallTime> StoreReader::findVerdictTime(const events::JournalEntry& entry) {
+    constexpr auto kMaxVerdictDelay = std::chrono::seconds(10);
+    const auto summary = readSummary({entry.time, entry.time + kMaxVerdictDelay});
+    if (!summary) {
+        return base::Error{summary.error()};
+    }
+    std::set<std::string> waiting(entry.nodes.begin(), entry.nodes.end());
+    if (waiting.empty() && entry.kind == events::JournalKind::Joined) {
+        waiting.emplace();  // The change of a mass join names no node.
+    }
+    base::WallTime time = entry.time;
+    for (const SummaryEvent& event : summary->events) {
+        if (events::reportsChange(entry, event.kind) && waiting.erase(event.node) > 0) {
+            time = event.at;
+        }
+    }
+    return time;
 }
 
 base::Result<std::vector<RttRollup>> StoreReader::readNodeRtt(const std::string& node,

@@ -52,6 +52,10 @@ public:
     /// detection and the end of a finding count as events.
     base::Result<std::optional<base::WallTime>> findAdjacentEvent(base::WallTime time,
                                                                   bool forward);
+    /// Returns the first instant whose replay shows the change that `entry` reports. The local node
+    /// can report a change seconds before the verdict follows. Returns the time of the entry if no
+    /// verdict follows within 10 seconds, as after a quickly refuted suspicion.
+    base::Result<base::WallTime> findVerdictTime(const events::JournalEntry& entry);
     /// Returns the RTTs of one node in at most 720 buckets. A stored bucket covers 10 seconds to 5
     /// minutes, depending on the cluster size, and appears when it has ended.
     base::Result<std::vector<RttRollup>> readNodeRtt(const std::string& node, TimeRange range);

@@ -109,10 +109,10 @@ HistoryActions HistoryController::addActions() {
 }
 
 void HistoryController::connectPages() {
-    connect(&m_widgets.pages->messages(), &ConsolePane::timeRequested, this,
-            [this](base::WallTime time) {
+    connect(&m_widgets.pages->messages(), &ConsolePane::entryActivated, this,
+            [this](const events::JournalEntry& entry) {
                 m_player.pause();
-                m_bridge.history().seek(time);
+                m_bridge.historyBridge().seekToEntry(entry);
             });
     connect(&m_widgets.pages->timeline(), &TimelinePage::findingStartRequested, this,
             [this](const QString& id) {

@@ -297,7 +297,7 @@ void ConsolePane::activateCurrentRow() {
     if (row.message()) {
         Q_EMIT m_inspector->itemActivated();
     } else {
-        Q_EMIT timeRequested(row.time());
+        Q_EMIT entryActivated(*row.entry());
     }
 }
 
@@ -352,7 +352,7 @@ void ConsolePane::refresh() {
     refreshNewRows();
     QStringList notes;
     if (m_model.historyCount() > 0) {
-        notes << tr("Earlier messages need a replay.");
+        notes << tr("Double-click an event to see earlier messages.");
     }
     const auto dropped = m_model.discardedCount();
     if (dropped > 0) {

@@ -3,6 +3,7 @@
 #include <QPersistentModelIndex>
 
 #include "engine/events/capabilities.h"
+#include "engine/events/journal_entry.h"
 #include "engine/events/message_record.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/table_page.h"
@@ -56,8 +57,8 @@ Q_SIGNALS:
     /// Emitted when the user selects the row of an event.
     void nodeSelected(const NodeName& name);
     void findingSelected(const QString& id);
-    /// Emitted to go to the time of an activated event.
-    void timeRequested(base::WallTime time);
+    /// Emitted when the user activates the row of an event.
+    void entryActivated(const swimscope::events::JournalEntry& entry);
     void sendRequested(const OutgoingMessage& message);
     /// Emitted when the user chooses the remedy of a SendLock.
     void unlockRequested(SendLock::Remedy remedy);

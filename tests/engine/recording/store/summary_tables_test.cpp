@@ -228,6 +228,38 @@ TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {
     EXPECT_EQ(valueOf(reader->findAdjacentEvent(kStart + 3s, true)), std::nullopt);
 }
 
+TEST_F(SummaryTables, FindsTheVerdictThatFollowsAnEntry) {
+    startSession();
+    const auto makeChange = [](diagnosis::Change::Kind kind, const char* node) {
+        return diagnosis::Change{.kind = kind, .node = node, .text = {}};
+    };
+    emit(1s, makeChange(diagnosis::Change::Kind::Suspected, "a"));
+    emit(2s, makeDeath("b"));
+    emit(4700ms, makeDeath("a"));
+    emit(6s, makeChange(diagnosis::Change::Kind::TagsChanged, "c"));
+    diagnosis::Change massJoin;
+    massJoin.newcomers.assign(300, makeMember("d").identity());
+    emit(7s, massJoin);
+    emit(9s, makeDeath("a"));
+    emit(30s, makeDeath("c"));
+    commit(31s);
+    const auto reader = openReader();
+    const auto find = [&](events::JournalKind kind, std::optional<swim::State> state,
+                          std::vector<std::string> nodes) {
+        return valueOf(reader->findVerdictTime(
+            {.time = kStart + 500ms, .kind = kind, .state = state, .nodes = std::move(nodes)}));
+    };
+    using enum events::JournalKind;
+    EXPECT_EQ(find(Suspected, swim::State::Suspect, {"a"}), kStart + 1s);
+    EXPECT_EQ(find(Died, swim::State::Dead, {"a"}), kStart + 4700ms);
+    EXPECT_EQ(find(Summary, swim::State::Dead, {"a", "b"}), kStart + 4700ms);
+    EXPECT_EQ(find(Updated, std::nullopt, {"c"}), kStart + 6s);
+    EXPECT_EQ(find(Joined, swim::State::Alive, {}), kStart + 7s);
+    // No verdict follows these entries in time.
+    EXPECT_EQ(find(Suspected, swim::State::Suspect, {"b"}), kStart + 500ms);
+    EXPECT_EQ(find(Died, swim::State::Dead, {"c"}), kStart + 500ms);
+}
+
 TEST_F(SummaryTables, TruncationKeepsTheMostRecentEvents) {
     recordSample();
     runSql(path,

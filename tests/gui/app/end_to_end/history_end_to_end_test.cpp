@@ -8,6 +8,7 @@
 #include <QMimeData>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTableView>
 #include <functional>
 
 #include "gui/app/platform/command_line.h"
@@ -183,6 +184,28 @@ private Q_SLOTS:
         QVERIFY(!hasActiveFinding(key));
         moveCursor([this] { m_fixture->action("actionNextEvent").trigger(); });
         QVERIFY(hasActiveFinding(key));
+    }
+
+    void showsTheStateThatAnActivatedConsoleRowReports() {
+        using swimscope::events::JournalKind;
+        recordIncident();
+        QTableView& table = *m_fixture->find<QWidget>("messagesView").findChild<QTableView*>();
+        const auto activate = [&](JournalKind kind) {
+            history().goLive();
+            for (int row = 0; row < bridge().console().rowCount(); ++row) {
+                const auto* entry = bridge().console().at(row).entry();
+                if (entry && entry->kind == kind) {
+                    table.selectRow(row);
+                    moveCursor([&table] { Q_EMIT table.doubleClicked(table.currentIndex()); });
+                    return;
+                }
+            }
+            QFAIL("The Console has no such row");
+        };
+        activate(JournalKind::Suspected);
+        QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Suspect);
+        activate(JournalKind::Died);
+        QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Dead);
     }
 
     void mergesSeeksDuringDrag() {

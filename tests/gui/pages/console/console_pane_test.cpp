@@ -209,7 +209,7 @@ private Q_SLOTS:
                                .nodes = {"a"},
                                .findingId = "down:a"}});
         m_model->apply(records);
-        const QSignalSpy times(m_view.get(), &ConsolePane::timeRequested);
+        const QSignalSpy times(m_view.get(), &ConsolePane::entryActivated);
         const QSignalSpy nodes(m_view.get(), &ConsolePane::nodeSelected);
         const QSignalSpy findings(m_view.get(), &ConsolePane::findingSelected);
         table().selectRow(0);
