@@ -105,7 +105,11 @@ TEST(Dissector, ClassifiesAPacketByItsMostSignificantMessage) {
 }
 
 TEST(Dissector, NamesTheLayerThatFailed) {
-    const base::Bytes bytes = makePacket(base::asBytes("hello"));
+    base::Bytes bytes = makePacket(base::asBytes("hello"));
+    // The version byte of the encryption is also the type of an indirect ping, and a few random
+    // nonces are valid as its body. No msgpack value starts with 0xc1.
+    const std::size_t nonceOffset = wire::encodeLabelHeader(makeSecurity()).size() + 1;
+    bytes.at(nonceOffset) = 0xc1;
     const auto describeFailure = [](const Packet& packet) {
         return summarize(packet).text.english();
     };
