@@ -437,11 +437,6 @@ base::Phrase formatDeparture(swim::State state) {
     return state == swim::State::Dead ? phrase("Declared dead") : phrase("Left gracefully");
 }
 
-bool reportsChange(const JournalEntry& entry, diagnosis::Change::Kind kind) {
-    const auto [journalKind, state] = classifyChange(kind);
-    return state ? state == entry.state : journalKind == entry.kind;
-}
-
 JournalSeverity toJournalSeverity(diagnosis::Severity severity) {
     if (severity == diagnosis::Severity::Info) {
         return JournalSeverity::Info;

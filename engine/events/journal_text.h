@@ -21,9 +21,6 @@ std::optional<JournalEntry> describeEvent(const SessionEvent& event, const Journ
 /// Returns the text for a node that has entered the state Dead or Left.
 base::Phrase formatDeparture(swim::State state);
 
-/// Returns true if `entry` reports the same state, or else the same kind of change, as `kind`.
-bool reportsChange(const JournalEntry& entry, diagnosis::Change::Kind kind);
-
 JournalSeverity toJournalSeverity(diagnosis::Severity severity);
 /// Returns true if the fault of an ended symptom persists under another finding.
 bool isSuperseded(const diagnosis::Finding& finding, const diagnosis::ClusterStatus& status);

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 #include <utility>
 
-#include "engine/events/journal_text.h"
 #include "engine/recording/store/database.h"
 #include "engine/recording/store/export.h"
 #include "engine/recording/store/files.h"
@@ -24,6 +22,41 @@ TimeRange clampRange(TimeRange range) {
     const base::WallTime earliest = base::fromUnixMilliseconds(-1);
     return {std::clamp(range.from, earliest, kLatestTime),
             std::clamp(range.until, earliest, kLatestTime)};
+}
+
+MemberState toMemberState(swim::State state) {
+    switch (state) {
+        case swim::State::Alive:
+            return MemberState::Alive;
+        case swim::State::Suspect:
+            return MemberState::Suspect;
+        case swim::State::Dead:
+            return MemberState::Dead;
+        case swim::State::Left:
+            return MemberState::Left;
+        case swim::State::Unknown:
+            break;
+    }
+    return MemberState::Unknown;
+}
+
+/// Returns when the nodes of `entry`, which must have a state, have entered that state.
+base::WallTime findStateTime(const Summary& summary, const events::JournalEntry& entry) {
+    std::vector<base::WallTime> starts;
+    for (const NodeLane& lane : summary.nodes) {
+        const auto interval =
+            std::ranges::find(lane.intervals, toMemberState(*entry.state), &StateInterval::state);
+        const bool isSubject =
+            entry.nodes.empty() || std::ranges::count(entry.nodes, lane.name) > 0;
+        if (isSubject && interval != lane.intervals.end() && interval->time.from >= entry.time) {
+            starts.push_back(interval->time.from);
+        }
+    }
+    if (starts.empty()) {
+        return entry.time;
+    }
+    // The entry of a join with several nodes names none, and one status adds them all.
+    return entry.nodes.empty() ? std::ranges::min(starts) : std::ranges::max(starts);
 }
 
 }  // namespace
@@ -139,17 +172,17 @@ base::Result<base::WallTime> StoreReader::findVerdictTime(const events::JournalE
     if (!summary) {
         return base::Error{summary.error()};
     }
-    std::set<std::string> waiting(entry.nodes.begin(), entry.nodes.end());
-    if (waiting.empty() && entry.kind == events::JournalKind::Joined) {
-        waiting.emplace();  // The change of a mass join names no node.
+    if (entry.state) {
+        return storage::findStateTime(*summary, entry);
     }
-    base::WallTime time = entry.time;
-    for (const SummaryEvent& event : summary->events) {
-        if (events::reportsChange(entry, event.kind) && waiting.erase(event.node) > 0) {
-            time = event.at;
+    if (entry.kind == events::JournalKind::Updated) {
+        for (const SummaryEvent& event : summary->events) {
+            if (event.kind == diagnosis::Change::Kind::TagsChanged && event.node == entry.node()) {
+                return event.at;
+            }
         }
     }
-    return time;
+    return entry.time;
 }
 
 base::Result<std::vector<RttRollup>> StoreReader::readNodeRtt(const std::string& node,

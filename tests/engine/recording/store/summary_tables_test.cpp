@@ -230,18 +230,19 @@ TEST_F(SummaryTables, StoresEventsAndAMassJoinAsOne) {
 
 TEST_F(SummaryTables, FindsTheVerdictThatFollowsAnEntry) {
     startSession();
-    const auto makeChange = [](diagnosis::Change::Kind kind, const char* node) {
-        return diagnosis::Change{.kind = kind, .node = node, .text = {}};
+    const auto emitVerdicts = [this](Offset at, Verdict first, Verdict second, Verdict third) {
+        emit(at,
+             makeStatus({makeMember("a", first), makeMember("b", second), makeMember("c", third)}));
     };
-    emit(1s, makeChange(diagnosis::Change::Kind::Suspected, "a"));
-    emit(2s, makeDeath("b"));
-    emit(4700ms, makeDeath("a"));
-    emit(6s, makeChange(diagnosis::Change::Kind::TagsChanged, "c"));
-    diagnosis::Change massJoin;
-    massJoin.newcomers.assign(300, makeMember("d").identity());
-    emit(7s, massJoin);
-    emit(9s, makeDeath("a"));
-    emit(30s, makeDeath("c"));
+    emitVerdicts(550ms, Verdict::Alive, Verdict::Alive, Verdict::Alive);
+    emitVerdicts(1s, Verdict::Suspect, Verdict::Alive, Verdict::Alive);
+    emitVerdicts(2s, Verdict::Suspect, Verdict::Dead, Verdict::Alive);
+    emitVerdicts(4700ms, Verdict::Dead, Verdict::Dead, Verdict::Alive);
+    emit(6s,
+         diagnosis::Change{.kind = diagnosis::Change::Kind::TagsChanged, .node = "c", .text = {}});
+    emitVerdicts(8s, Verdict::Alive, Verdict::Dead, Verdict::Alive);
+    emitVerdicts(9s, Verdict::Dead, Verdict::Dead, Verdict::Alive);
+    emitVerdicts(30s, Verdict::Dead, Verdict::Dead, Verdict::Dead);
     commit(31s);
     const auto reader = openReader();
     const auto find = [&](events::JournalKind kind, std::optional<swim::State> state,
@@ -250,11 +251,11 @@ TEST_F(SummaryTables, FindsTheVerdictThatFollowsAnEntry) {
             {.time = kStart + 500ms, .kind = kind, .state = state, .nodes = std::move(nodes)}));
     };
     using enum events::JournalKind;
+    EXPECT_EQ(find(ClusterJoined, swim::State::Alive, {}), kStart + 550ms);
     EXPECT_EQ(find(Suspected, swim::State::Suspect, {"a"}), kStart + 1s);
     EXPECT_EQ(find(Died, swim::State::Dead, {"a"}), kStart + 4700ms);
     EXPECT_EQ(find(Summary, swim::State::Dead, {"a", "b"}), kStart + 4700ms);
     EXPECT_EQ(find(Updated, std::nullopt, {"c"}), kStart + 6s);
-    EXPECT_EQ(find(Joined, swim::State::Alive, {}), kStart + 7s);
     // No verdict follows these entries in time.
     EXPECT_EQ(find(Suspected, swim::State::Suspect, {"b"}), kStart + 500ms);
     EXPECT_EQ(find(Died, swim::State::Dead, {"c"}), kStart + 500ms);

@@ -202,6 +202,8 @@ private Q_SLOTS:
             }
             QFAIL("The Console has no such row");
         };
+        activate(JournalKind::ClusterJoined);
+        QCOMPARE(bridge().nodes().countByState(MemberState::Alive), kDemoMembers);
         activate(JournalKind::Suspected);
         QCOMPARE(bridge().nodes().record(m_killed)->state(), MemberState::Suspect);
         activate(JournalKind::Died);
