@@ -14389,8 +14389,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>正在等待响应</translation>
         </message>
         <message>
-            <source>Swimscope stopped its pings, because each ack uses up retransmissions of this program&apos;s broadcasts. Resume the pings only if the program relays broadcasts.</source>
-            <translation>每个应答都会用掉此程序广播的重传次数，因此 Swimscope 已停止 ping。仅当程序会转发广播时，才建议恢复 ping。</translation>
+            <source>Swimscope stopped its routine pings, because each ack uses up retransmissions of this program&apos;s broadcasts. Resume the pings only if the program relays broadcasts.</source>
+            <translation>每个应答都会用掉此程序广播的重传次数，因此 Swimscope 已停止常规 ping。仅当程序会转发广播时，才建议恢复 ping。</translation>
         </message>
     </context>
     <context>

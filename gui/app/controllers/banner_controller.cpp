@@ -95,8 +95,9 @@ void BannerController::addPingBanner() {
         QString text;
         if (isLive && isObserving && m_status.cluster().arePingsStopped) {
             text =
-                tr("Swimscope stopped its pings, because each ack uses up retransmissions of this "
-                   "program's broadcasts. Resume the pings only if the program relays broadcasts.");
+                tr("Swimscope stopped its routine pings, because each ack uses up retransmissions "
+                   "of this program's broadcasts. Resume the pings only if the program relays "
+                   "broadcasts.");
         }
         setDisabledReason(*resume, m_status.commandBlockReason());
         banner->setMessage(

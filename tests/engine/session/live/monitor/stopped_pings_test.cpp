@@ -164,6 +164,20 @@ TEST_F(StoppedPings, StillDiagnoseAHungNode) {
     EXPECT_EQ(countPackets(), 0u);
 }
 
+TEST_F(StoppedPings, ApplyToANodeThatHasRestarted) {
+    observe();
+    broadcast();
+    for (const auto downTime : {3s, 7s, 16s, 41s, 170s}) {
+        ASSERT_TRUE(laptop.cluster.apply(sim::Kill{3}));
+        laptop.cluster.runFor(downTime);
+        ASSERT_TRUE(laptop.cluster.apply(sim::Restart{3}));
+        // A test of the failing node can still be due.
+        EXPECT_LE(countPackets(), 1u) << "down for " << downTime.count() << " s";
+        // More frequent restarts are a crash loop, which is a finding.
+        laptop.cluster.runFor(20min);
+    }
+}
+
 TEST_F(StoppedPings, IncludeAllProbesIfNoNodeHasEverAcked) {
     laptop.host.setUdpBlocked(true);
     observe();
