@@ -266,11 +266,21 @@ void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
 }
 
 void MessageComposer::setMessage(const OutgoingMessage& message) {
+    // A restored payload must not go to the recipients of the message that replaced it.
+    const auto restore = [this, previous = draft().message, entries = m_recipients->entries()] {
+        setDestination(previous);
+        m_recipients->setEntries(entries);
+    };
+    setDestination(message);
+    m_editor->replacePayload(message.payload, restore,
+                             [this, message] { setDestination(message); });
+}
+
+void MessageComposer::setDestination(const OutgoingMessage& message) {
     setDelivery(message.delivery);
     m_recipients->setRecipients(message.nodes);
     m_serfFields->load(message);
     m_envelopeChoice = message.envelope;
-    m_editor->replacePayload(message.payload);
 }
 
 void MessageComposer::editMessage(const OutgoingMessage& message) {

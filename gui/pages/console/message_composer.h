@@ -53,7 +53,7 @@ public:
     /// Makes `node` the recipient of an empty draft, or withdraws the suggestion for nullopt. Never
     /// replaces recipients that the user has entered or has sent a message to.
     void suggestRecipient(const std::optional<NodeName>& node);
-    /// Replaces the whole draft. Undo restores the previous payload.
+    /// Replaces the whole draft. Undo restores the previous one, if it had a payload.
     void setMessage(const OutgoingMessage& message);
     /// Like setMessage(), for the edit of a listed message. Expands the editor for a structured
     /// payload.
@@ -100,6 +100,8 @@ private:
     void makeForm();
     void makeSavedButton();
     void loadSavedMessage(const OutgoingMessage& message);
+    /// Applies all of `message` except its payload.
+    void setDestination(const OutgoingMessage& message);
     void makeSendButtons();
     bool isExpanded() const;
     void refreshPlaceholder();

@@ -42,6 +42,19 @@ QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
     return QString::fromStdString(std::string(app_protocols::syntaxName(syntax)));
 }
 
+class UndoCallbacks final : public QAbstractUndoItem {
+public:
+    UndoCallbacks(std::function<void()> onUndo, std::function<void()> onRedo)
+        : m_onUndo(std::move(onUndo)), m_onRedo(std::move(onRedo)) {}
+
+    void undo() override { m_onUndo(); }
+    void redo() override { m_onRedo(); }
+
+private:
+    std::function<void()> m_onUndo;
+    std::function<void()> m_onRedo;
+};
+
 }  // namespace
 
 PayloadEditor::PayloadEditor(QWidget* parent, const QString& name, const QString& title)
@@ -208,18 +221,24 @@ void PayloadEditor::decodeAs(const Source& source) {
     Content content = m_content;
     content.source = isOtherFormat ? prepareSource(source) : source;
     const int position = m_text->verticalScrollBar()->value();
-    replaceContent(content);
+    replaceContent(content, nullptr);
     m_text->verticalScrollBar()->setValue(position);
 }
 
-void PayloadEditor::replaceContent(const Content& content) {
+void PayloadEditor::replaceContent(const Content& content,
+                                   std::unique_ptr<QAbstractUndoItem> companion) {
     m_content.source = m_shown;
     m_readings.insert(m_text->document()->availableUndoSteps(), m_content);
     m_content = content;
     const QSignalBlocker blocker(m_text);
     QTextCursor all(m_text->document());
     all.select(QTextCursor::Document);
+    all.beginEditBlock();
     all.insertText(QString::fromStdString(content.source->text));
+    if (companion) {
+        m_text->document()->appendUndoItem(companion.release());
+    }
+    all.endEditBlock();
     m_readings.insert(m_text->document()->availableUndoSteps(), content);
     showEncoding(*content.source);
 }
@@ -275,13 +294,15 @@ void PayloadEditor::setPayload(const QByteArray& bytes) {
     showReading(prepareSource(app_protocols::toReadableSource(toBytesView(bytes))));
 }
 
-void PayloadEditor::replacePayload(const QByteArray& bytes) {
+void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
+                                   std::function<void()> onRedo) {
     if (m_view == File || m_shown.text.empty()) {
         setPayload(bytes);
         return;
     }
     const Source source = prepareSource(app_protocols::toReadableSource(toBytesView(bytes)));
-    replaceContent({.bytes = bytes, .source = source});
+    replaceContent({.bytes = bytes, .source = source},
+                   std::make_unique<UndoCallbacks>(std::move(onUndo), std::move(onRedo)));
     m_text->moveCursor(QTextCursor::Start);
 }
 

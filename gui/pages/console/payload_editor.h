@@ -2,6 +2,9 @@
 
 #include <QFrame>
 #include <QMap>
+#include <QTextDocument>
+#include <functional>
+#include <memory>
 #include <optional>
 
 #include "engine/app_protocols/payload_source.h"
@@ -53,8 +56,10 @@ public:
     QString inputError() const { return m_content.error; }
     /// Shows `bytes` in the most readable view.
     void setPayload(const QByteArray& bytes);
-    /// Like setPayload(), but Undo restores the previous text and its format.
-    void replacePayload(const QByteArray& bytes);
+    /// Like setPayload(), but Undo restores the previous text and its format. Undo and Redo of this
+    /// step also call `onUndo` and `onRedo`, which must not change the payload.
+    void replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
+                        std::function<void()> onRedo);
     /// Returns the input with its format. Nullopt for a file.
     const std::optional<app_protocols::PayloadSource>& input() const { return m_content.source; }
     void setInput(const app_protocols::PayloadSource& source);
@@ -91,8 +96,9 @@ private:
     void showReading(const Source& source);
     /// Like showReading(), as a step that Undo reverts.
     void decodeAs(const Source& source);
-    /// Shows `content`, which must have a source, as a step that Undo reverts.
-    void replaceContent(const Content& content);
+    /// Shows `content`, which must have a source, as a step that Undo reverts. `companion` becomes
+    /// a part of that step, and can be null.
+    void replaceContent(const Content& content, std::unique_ptr<QAbstractUndoItem> companion);
     /// Returns the form in which the editor shows an unedited source.
     Source prepareSource(const Source& source) const;
     QWidget* makeTextPane(const QString& name, const QString& title);

@@ -107,23 +107,33 @@ void RecipientField::setKnownNodes(const NodeNames& names) {
 }
 
 void RecipientField::setRecipients(const NodeNames& names) {
-    m_entries.clear();
+    QList<Entry> selected;
     for (const NodeName& name : names) {
-        m_entries.append({Entry::Kind::Node, name.escaped()});
+        selected.append({Entry::Kind::Node, name.escaped()});
     }
     if (names.isEmpty()) {
-        m_entries.append({Entry::Kind::All, kAllNodesKeyword});
+        selected.append({Entry::Kind::All, kAllNodesKeyword});
     }
+    setEntries(selected);
+}
+
+QList<RecipientField::Entry> RecipientField::entries() const {
+    QList<Entry> all = m_entries;
+    if (const QString typed = m_text->text().trimmed(); !typed.isEmpty()) {
+        all.append(parseEntry(typed));
+    }
+    return all;
+}
+
+void RecipientField::setEntries(const QList<Entry>& entries) {
+    m_entries = entries;
     m_text->clear();
     updateChips();
     Q_EMIT changed();
 }
 
 void RecipientField::clear() {
-    m_entries.clear();
-    m_text->clear();
-    updateChips();
-    Q_EMIT changed();
+    setEntries({});
 }
 
 bool RecipientField::isEmpty() const {
@@ -181,18 +191,15 @@ QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
 }
 
 RecipientField::Recipients RecipientField::recipients() const {
-    QList<Entry> entries = m_entries;
-    if (const QString typed = m_text->text().trimmed(); !typed.isEmpty()) {
-        entries << parseEntry(typed);
-    }
-    if (m_known.isEmpty() || entries.isEmpty()) {
+    const QList<Entry> entered = entries();
+    if (m_known.isEmpty() || entered.isEmpty()) {
         return {{},
                 false,
                 m_known.isEmpty() ? tr("There are no other nodes to send to.")
                                   : tr("Enter a recipient.")};
     }
     Recipients result;
-    for (const Entry& entry : std::as_const(entries)) {
+    for (const Entry& entry : entered) {
         if (QString error = resolve(entry, result.nodes); !error.isEmpty()) {
             return {{}, false, std::move(error)};
         }

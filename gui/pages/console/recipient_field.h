@@ -21,6 +21,14 @@ class RecipientField final : public QFrame {
     Q_OBJECT
 
 public:
+    struct Entry {
+        enum class Kind { Node, Filter, All };
+        Kind kind = Kind::Node;
+        QString text;
+
+        bool operator==(const Entry&) const = default;
+    };
+
     struct Recipients {
         /// The nodes that any entry selects, including the entry that is being typed. Sorted.
         NodeNames nodes;
@@ -35,6 +43,9 @@ public:
     void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
     /// Replaces the entries with these nodes, or with "all" if `names` is empty.
     void setRecipients(const NodeNames& names);
+    /// Returns the entries as entered, including the one that is being typed.
+    QList<Entry> entries() const;
+    void setEntries(const QList<Entry>& entries);
     void clear();
     bool isEmpty() const;
     Recipients recipients() const;
@@ -46,14 +57,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct Entry {
-        enum class Kind { Node, Filter, All };
-        Kind kind = Kind::Node;
-        QString text;
-
-        bool operator==(const Entry&) const = default;
-    };
-
     Entry parseEntry(const QString& text) const;
     /// Appends the nodes of `entry` to `nodes`. Returns an error message or an empty string.
     QString resolve(const Entry& entry, NodeNames& nodes) const;

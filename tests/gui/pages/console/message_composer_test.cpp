@@ -240,11 +240,18 @@ private Q_SLOTS:
 
     void undoRestoresTheDraftThatAMessageReplaced() {
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        m_composer->setTarget("db-1");
         QTest::keyClicks(&editor(), "flush all");
-        m_composer->editMessage({{"db-1"}, R"({"k":1})"});
+        m_composer->editMessage({.payload = R"({"k":1})", .delivery = Delivery::Broadcast});
+        editor().undo();
+        editor().redo();
+        QCOMPARE(m_composer->findChild<QComboBox*>("delivery")->currentText(),
+                 QStringLiteral("Broadcast (gossip)"));
         QTest::keyClick(&editor(), Qt::Key_Z, Qt::ControlModifier);
         pressCtrlEnter();
         QCOMPARE(first(sent).payload, QByteArray("flush all"));
+        QCOMPARE(first(sent).delivery, Delivery::Reliable);
+        QCOMPARE(first(sent).nodes, NodeNames{"db-1"});
     }
 
     void preservesWhitespace() {

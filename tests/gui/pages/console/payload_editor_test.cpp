@@ -214,7 +214,7 @@ private Q_SLOTS:
 
     void undoRestoresAReplacedPayload() {
         QTest::keyClicks(&m_editor->textEdit(), "[1]");
-        m_editor->replacePayload("\x81\xa1k\x01");
+        m_editor->replacePayload("\x81\xa1k\x01", [] {}, [] {});
         QCOMPARE(bytes(), QByteArray("\x81\xa1k\x01"));
         m_editor->textEdit().undo();
         QCOMPARE(bytes(), QByteArray("[1]"));
@@ -225,7 +225,7 @@ private Q_SLOTS:
         m_editor->setInput({.syntax = swimscope::app_protocols::PayloadSource::Syntax::Text,
                             .text = "ping",
                             .typeByte = 3});
-        m_editor->replacePayload("flush");
+        m_editor->replacePayload("flush", [] {}, [] {});
         m_editor->textEdit().selectAll();
         QTest::keyClicks(&m_editor->textEdit(), "ping");
         QCOMPARE(bytes(), QByteArray("ping"));
