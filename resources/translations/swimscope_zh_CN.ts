@@ -15872,6 +15872,10 @@ links down</source>
             <translation>Swimscope 将运行第一个节点（不加密）。其他节点可通过本机的任一地址加入。</translation>
         </message>
         <message>
+            <source>Its metadata is swimscope=%1, which can crash a program that expects another format. To set the metadata, select Join in the connection options and leave the address empty.</source>
+            <translation>该节点的元数据为 swimscope=%1，期望其他格式的程序可能因此崩溃。如需设置元数据，请在连接选项中选择“加入”，并将地址留空。</translation>
+        </message>
+        <message>
             <source>Node name</source>
             <translation>节点名称</translation>
         </message>

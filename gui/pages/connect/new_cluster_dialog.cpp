@@ -1,5 +1,6 @@
 #include "gui/pages/connect/new_cluster_dialog.h"
 
+#include <QCoreApplication>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -21,7 +22,12 @@ NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
     QLabel* intro = makeParagraph(this, QStringLiteral("newClusterIntro"));
     intro->setText(
         tr("Swimscope runs the first node, without encryption. Other nodes can join it at any "
-           "address of this host."));
+           "address of this host.") +
+        QStringLiteral("\n\n") +
+        tr("Its metadata is swimscope=%1, which can crash a program that expects another format. "
+           "To set the metadata, select Join in the connection options and leave the address "
+           "empty.")
+            .arg(QCoreApplication::applicationVersion()));
     intro->setMinimumWidth(scaled(kTextWidth));
     m_name = makeWidget<QLineEdit>(this, QStringLiteral("newClusterName"));
     m_name->setPlaceholderText(QString::fromStdString(session::defaultNodeName()));
