@@ -94,7 +94,7 @@ class DskitTest(Case):
         peer = DskitPeer("ingester-0", self.network.address())
         local = SwimscopeNode("monitor", self.network.address(), [peer.address], "auto")
         local.wait_event("connection", state="refused")
-        self.assertIn("has not joined", local.try_command("broadcast hello")["text"])
+        self.assertIn("read-only", local.try_command("broadcast hello")["text"])
 
     def test_a_label_mismatch_is_diagnosed(self):
         labeled = DskitPeer("a", self.network.address(), options=["-memberlist.cluster-label=loki"])
