@@ -159,8 +159,10 @@ void MessageComposer::makeForm() {
     m_showOptions->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_showOptions->setAccessibleName(tr("Format and options"));
     m_showOptions->setToolTip(m_showOptions->accessibleName());
-    QLayout* address = makeRowLayout(
+    QBoxLayout* address = makeRowLayout(
         nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
+    // A broadcast has no field that would push the buttons of this row to the right.
+    address->addStretch();
     address->setAlignment(Qt::AlignBottom);
     QLayout* payload = makeRowLayout(
         nullptr,
