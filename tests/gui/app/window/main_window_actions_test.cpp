@@ -131,6 +131,7 @@ private Q_SLOTS:
     }
 
     void copiesRowsAndJoinAddress() {
+        m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode(m_fixture->peer());
         m_fixture->action("actionCopyRows").trigger();
