@@ -404,7 +404,7 @@ void CommandRunner::sendBroadcast(events::Delivery delivery,
     m_outbox.recipients().trackGossip(
         describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
     if (m_modes.supervisor()->isUdpBlocked()) {
-        sendBroadcastOverTcp(*std::move(broadcast), node().members());
+        sendBroadcastOverTcp(*broadcast, node().members());
         return;
     }
     sendToNode(*std::move(broadcast));
@@ -415,7 +415,7 @@ void CommandRunner::reportProgress(base::Phrase text) {
         swim::Event(swim::CommandResult{m_id, /*final=*/false, /*ok=*/true, std::move(text), {}}));
 }
 
-void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
+void CommandRunner::sendBroadcastOverTcp(const swim::Broadcast& broadcast,
                                          const std::vector<swim::Member>& members) {
     std::vector<std::string> livePeers;
     for (const swim::Member& item : members) {
@@ -434,7 +434,7 @@ void CommandRunner::sendBroadcastOverTcp(swim::Broadcast broadcast,
                      "which will relay the broadcast.",
                      first));
     m_outbox.recipients().recordTcpRelay(m_id, first);
-    sendToNode(swim::SendReliable{first, std::move(broadcast.bytes)});
+    sendToNode(swim::SendReliable{first, broadcast.bytes});
 }
 
 void CommandRunner::operator()(const PingCommand& ping) {

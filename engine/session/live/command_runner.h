@@ -65,7 +65,8 @@ private:
     /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
     /// gossip it further. memberlist itself does not relay user messages, so this fails unless the
     /// application on every member relays this kind of broadcast.
-    void sendBroadcastOverTcp(swim::Broadcast broadcast, const std::vector<swim::Member>& members);
+    void sendBroadcastOverTcp(const swim::Broadcast& broadcast,
+                              const std::vector<swim::Member>& members);
     /// Returns the application that `recipient` runs. Without a recipient, returns the applications
     /// of all peers that have not left.
     std::set<diagnosis::Recipient> findRecipients(
