@@ -131,8 +131,7 @@ QString ConsoleModel::describeSubject(const ConsoleRow& row) const {
     if (row.entry() && isNamedInTitle(*row.entry())) {
         return tr("Finding");
     }
-    if (QString shortName = m_domain.shorten(nodes.first());
-        shortName != nodes.first().escaped()) {
+    if (QString shortName = m_domain.shorten(nodes.first()); shortName != nodes.first().escaped()) {
         return shortName;
     }
     if (row.entry() && row.entry()->identity) {
