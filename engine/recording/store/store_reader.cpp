@@ -55,7 +55,7 @@ base::WallTime findStateTime(const Summary& summary, const events::JournalEntry&
     if (starts.empty()) {
         return entry.time;
     }
-    // The entry of a join with several nodes names none, and one status adds them all.
+    // An entry without names reports a join of several nodes, which all appear at the same time.
     return entry.nodes.empty() ? std::ranges::min(starts) : std::ranges::max(starts);
 }
 

@@ -268,7 +268,7 @@ void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
 }
 
 void MessageComposer::setMessage(const OutgoingMessage& message) {
-    // A restored payload must not go to the recipients of the message that replaced it.
+    // Undo must also restore the recipients, or the old payload would be sent to the new ones.
     const auto restore = [this, previous = draft().message, entries = m_recipients->entries()] {
         setDestination(previous);
         m_recipients->setEntries(entries);
