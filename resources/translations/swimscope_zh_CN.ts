@@ -12763,6 +12763,10 @@ Samples: %4 (latest %5 ago)</source>
             <translation>如果不反驳怀疑，最迟将在 %1后被判定失效。</translation>
         </message>
         <message>
+            <source>Reported by %1.</source>
+            <translation>报告方：%1。</translation>
+        </message>
+        <message>
             <source>Suspected by %1.</source>
             <translation>怀疑方：%1。</translation>
         </message>

@@ -32,6 +32,23 @@ QString formatSuspecters(const NodeNames& knownNames, qsizetype total,
     return more > 0 ? NodeStatusText::tr("%1 and %n more", nullptr, more).arg(all) : all;
 }
 
+/// Names the origins of a suspicion if they are known. Gossip spreads a suspicion to every member
+/// list, so an entry there does not show that the node's own probe failed.
+QString describeSuspecters(const NodeRecord& record, const diagnosis::ClusterStatus* status) {
+    NodeNames origins;
+    for (const Suspecter& suspecter : record.suspectedBy) {
+        if (suspecter.source != Suspecter::Source::MemberList) {
+            origins << suspecter.name;
+        }
+    }
+    if (origins.isEmpty()) {
+        return NodeStatusText::tr("Reported by %1.")
+            .arg(formatSuspecters(record.suspecterNames(), record.suspecterCount, status));
+    }
+    return NodeStatusText::tr("Suspected by %1.")
+        .arg(formatSuspecters(origins, origins.size(), status));
+}
+
 QString describeSuspectNode(const NodeRecord& record, base::WallTime now,
                             const diagnosis::ClusterStatus* status) {
     QString text = bold(NodeStatusText::tr("Suspect for %1.")
@@ -44,9 +61,7 @@ QString describeSuspectNode(const NodeRecord& record, base::WallTime now,
                 QLatin1Char(' ');
     }
     if (!record.suspectedBy.empty()) {
-        const QString names =
-            formatSuspecters(record.suspecterNames(), record.suspecterCount, status);
-        text += NodeStatusText::tr("Suspected by %1.").arg(names).toHtmlEscaped();
+        text += describeSuspecters(record, status).toHtmlEscaped();
     }
     return text;
 }

@@ -80,6 +80,20 @@ private Q_SLOTS:
         QVERIFY(text("historyNumbers").contains("1"));
     }
 
+    void namesOnlyTheOriginOfASuspicion() {
+        namespace diagnosis = swimscope::diagnosis;
+        const auto suspect = wire::NodeState::Suspect;
+        m_model->reset({});
+        applyEvents(addPollRound(m_builder, {MemberViewBuilder("a").add("x", suspect),
+                                             MemberViewBuilder("b").add("x", suspect)}));
+        m_view->setNode("x");
+        QVERIFY2(bannerText().endsWith("Reported by a, b."), qPrintable(bannerText()));
+        applyEvents(m_builder.add(diagnosis::SuspectedNode{
+            "x", {{"b", 1, diagnosis::SuspicionSource::Relayed, false, "a", {}}}}));
+        m_view->tick(m_builder.now());
+        QVERIFY2(bannerText().endsWith("Suspected by b."), qPrintable(bannerText()));
+    }
+
     void listsUndecodedState() {
         m_model->reset({});
         applyEvents(addPollRound(m_builder, {MemberViewBuilder("am-1").add("am-1")}));
