@@ -12202,8 +12202,8 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>Swimscope 发出的 ping 的往返时延（RTT）</translation>
         </message>
         <message>
-            <source>Percentage of Swimscope&apos;s pings that were not acknowledged</source>
-            <translation>Swimscope 发出的 ping 中未收到应答的百分比</translation>
+            <source>Percentage of Swimscope&apos;s recent pings that were not acknowledged</source>
+            <translation>Swimscope 最近发出的 ping 中未收到应答的百分比</translation>
         </message>
         <message>
             <source>Min %1, median %2, peak %3
@@ -12882,8 +12882,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>中位数 %1，峰值 %2</translation>
         </message>
         <message>
-            <source>%1, loss %2%</source>
-            <translation>%1，丢包率 %2%</translation>
+            <source>%1, recent loss %2%</source>
+            <translation>%1，近期丢包率 %2%</translation>
         </message>
     </context>
     <context>

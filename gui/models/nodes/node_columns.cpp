@@ -231,7 +231,8 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .title = [] { return NodeColumns::tr("Loss %"); },
      .headerToolTip =
          [] {
-             return NodeColumns::tr("Percentage of Swimscope's pings that were not acknowledged");
+             return NodeColumns::tr(
+                 "Percentage of Swimscope's recent pings that were not acknowledged");
          },
      .isMeasured = true,
      .isNumber = true,

@@ -116,7 +116,11 @@ QString RoundTripSection::formatStatistics(const RttSummary& summary,
     }
     const QString times = tr("median %1, peak %2")
                               .arg(TextFormat::rtt(summary.median), TextFormat::rtt(summary.peak));
-    return lossPercent ? tr("%1, loss %2%").arg(times, TextFormat::percent(lossPercent)) : times;
+    if (!lossPercent) {
+        return times;
+    }
+    // Unlike the times, the loss does not cover the whole chart.
+    return tr("%1, recent loss %2%").arg(times, TextFormat::percent(lossPercent));
 }
 
 }  // namespace swimscope::gui
