@@ -87,10 +87,12 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     unnamed.settings = settings;
     recent.name = profileDisplayName(unnamed);
     recent.lastUsedAt = now;
-    m_recent.erase(
-        std::remove_if(m_recent.begin(), m_recent.end(),
-                       [&](const RecentCluster& other) { return isSameCluster(other, recent); }),
-        m_recent.end());
+    // A profile also replaces the entry from before the connection was saved.
+    RecentCluster unsaved = recent;
+    unsaved.profile.clear();
+    m_recent.removeIf([&](const RecentCluster& other) {
+        return isSameCluster(other, recent) || isSameCluster(other, unsaved);
+    });
     m_recent.prepend(recent);
     m_recent = m_recent.mid(0, kMaxRecent);
     Q_EMIT changed();

@@ -72,6 +72,14 @@ private Q_SLOTS:
         QCOMPARE(names(recents), QStringList{"10.0.0.1:7946"});
     }
 
+    void listsAConnectionOnceAfterItIsSaved() {
+        RecentClusters recents(*m_store);
+        recents.add({}, makeSettings("a:1"), unixTime(1s));
+        recents.add({}, makeSettings("b:1"), unixTime(2s));
+        recents.add(profile("a"), makeSettings("a:1"), unixTime(3s));
+        QCOMPARE(names(recents), (QStringList{"a", "b:1"}));
+    }
+
     void persistsWithoutKeys() {
         {
             RecentClusters recents(*m_store);
