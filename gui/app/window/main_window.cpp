@@ -375,6 +375,9 @@ void MainWindow::tick() {
     m_widgets.status->refresh();
     pages.compare().tick(now);
     pages.timeline().tick(now);
+    if (m_widgets.welcome->isVisible()) {
+        m_widgets.welcome->tick(currentWallTime());
+    }
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {

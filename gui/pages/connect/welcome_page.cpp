@@ -77,7 +77,18 @@ protected:
     }
 };
 
-QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QString& last) {
+/// Returns the first seed unless it is the cluster's name, and the number of further seeds.
+QString describeSeeds(const RecentCluster& recent) {
+    const QStringList seeds = TextFormat::escapeNames(recent.settings.seeds);
+    const QString first = seeds.value(0) == recent.name ? QString() : seeds.value(0);
+    if (seeds.size() < 2) {
+        return first;
+    }
+    return QStringLiteral("%1 +%2").arg(first, TextFormat::number(seeds.size() - 1)).trimmed();
+}
+
+/// The row's label for the mode and the time is empty. WelcomePage::tick() sets it.
+QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent) {
     auto* row = makeWidget<QWidget>(parent, QStringLiteral("recentRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);
     QLabel* swatch = makeLabel(row, QStringLiteral("recentSwatch"));
@@ -99,17 +110,13 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent, const QStri
         address->setText(QString::fromStdString(recent.settings.kube()->context));
     } else if (recent.settings.isRemote()) {
         address->setText(describeTarget(recent.settings).last());
-    } else if (seed == recent.name) {
-        address->clear();
     } else {
-        address->setText(seed);
+        address->setText(describeSeeds(recent));
     }
     address->setAccessibleName(seed);
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* when = makeLabel(row, QStringLiteral("recentTime"), FontRole::Small, "secondary");
-    when->setText(last);
     name->setAccessibleName(recent.name);
-    when->setAccessibleName(last);
     auto* line = makeRowLayout(row, {swatch, name, {address, 1}}, {.spacing = 8});
     if (recent.production) {
         QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), FontRole::Tiny, "production");
@@ -363,8 +370,22 @@ void WelcomePage::setError(const QString& message) {
 
 void WelcomePage::setRecentClusters(const QList<RecentCluster>& recent, base::WallTime now) {
     m_recents = recent;
-    m_now = now;
     populateRecentList();
+    tick(now);
+}
+
+void WelcomePage::tick(base::WallTime now) {
+    for (int row = 0; row < m_recents.size(); ++row) {
+        const RecentCluster& recent = m_recents[row];
+        const QString when = formatTimeAgo(recent.lastUsedAt, now);
+        const QString mode = accessModeLabel(recent.settings);
+        const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
+        QListWidgetItem* item = m_recent->item(row);
+        item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
+        auto* label = m_recent->itemWidget(item)->findChild<QLabel*>(QStringLiteral("recentTime"));
+        label->setText(last);
+        label->setAccessibleName(last);
+    }
 }
 
 void WelcomePage::populateRecentList() {
@@ -376,15 +397,11 @@ void WelcomePage::populateRecentList() {
     m_recent->clear();
     const int height = scaled(kRecentHeight);
     for (const RecentCluster& recent : std::as_const(m_recents)) {
-        const QString when = formatTimeAgo(recent.lastUsedAt, m_now);
-        const QString mode = accessModeLabel(recent.settings);
-        const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
         auto* item = new QListWidgetItem(m_recent);
         item->setSizeHint({0, height});
-        item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
         item->setToolTip(TextFormat::toolTip(
             (QStringList{recent.name} + describeTarget(recent.settings)).join(QLatin1Char('\n'))));
-        m_recent->setItemWidget(item, makeRecentRow(m_recent, recent, last));
+        m_recent->setItemWidget(item, makeRecentRow(m_recent, recent));
     }
     fitClusterList(*m_recent, m_recent->count());
 }

@@ -30,6 +30,8 @@ public:
     explicit WelcomePage(QWidget* parent = nullptr);
     /// Sets the recently used and saved clusters.
     void setRecentClusters(const QList<RecentCluster>& recent, base::WallTime now);
+    /// Updates the time since each recent cluster was used.
+    void tick(base::WallTime now);
     void setListeners(const QList<Listener>& listeners);
 
     /// Shows why the entered address is invalid, until the user edits it.
@@ -62,7 +64,6 @@ private:
     void requestSession(AccessMode mode);
 
     QList<RecentCluster> m_recents;
-    base::WallTime m_now{};
     QLineEdit* m_seed;
     QLabel* m_error;
     QLabel* m_recentTitle;

@@ -91,6 +91,34 @@ private Q_SLOTS:
         QCOMPARE(findUnnamedWidgets(*m_view).join('\n'), QString());
     }
 
+    void advancesTheTimeSinceTheLastUse() {
+        RecentCluster recent;
+        recent.name = "prod-eu";
+        recent.settings.mode = AccessMode::Observe;
+        recent.lastUsedAt = unixTime(1ms);
+        m_view->setRecentClusters({recent}, unixTime(61s));
+        const auto* label = m_view->findChild<QLabel*>("recentTime");
+        QCOMPARE(label->text(), QStringLiteral("Observe, 1 min ago"));
+        m_view->tick(unixTime(7min + 13s));
+        QCOMPARE(label->text(), QStringLiteral("Observe, 7 min ago"));
+    }
+
+    void distinguishesClustersWithTheSameFirstSeed() {
+        RecentCluster single;
+        single.name = "10.0.0.1:7946";
+        single.settings.seeds = {"10.0.0.1:7946"};
+        RecentCluster several = single;
+        several.settings.seeds = {"10.0.0.1:7946", "10.0.0.2:7946", "10.0.0.3:7946"};
+        RecentCluster named = several;
+        named.name = "prod-eu";
+        m_view->setRecentClusters({single, several, named}, {});
+        QStringList addresses;
+        for (const QLabel* label : m_view->findChildren<QLabel*>("recentAddress")) {
+            addresses << label->text();
+        }
+        QCOMPARE(addresses, (QStringList{"", "+2", "10.0.0.1:7946 +2"}));
+    }
+
     void fitsRecentClustersAtAnyWindowSize() {
         RecentCluster recent;
         recent.name = "consul-server-3.node.eu-west.cluster.local";
