@@ -80,7 +80,7 @@ protected:
 /// Returns the first seed unless it is the cluster's name, and the number of further seeds.
 QString describeSeeds(const RecentCluster& recent) {
     const QStringList seeds = TextFormat::escapeNames(recent.settings.seeds);
-    const QString first = seeds.value(0) == recent.name ? QString() : seeds.value(0);
+    QString first = seeds.value(0) == recent.name ? QString() : seeds.value(0);
     if (seeds.size() < 2) {
         return first;
     }

@@ -114,8 +114,8 @@ QString RoundTripSection::formatStatistics(const RttSummary& summary,
     if (!summary.median) {
         return tr("No response");
     }
-    const QString times = tr("median %1, peak %2")
-                              .arg(TextFormat::rtt(summary.median), TextFormat::rtt(summary.peak));
+    QString times = tr("median %1, peak %2")
+                        .arg(TextFormat::rtt(summary.median), TextFormat::rtt(summary.peak));
     if (!lossPercent) {
         return times;
     }
