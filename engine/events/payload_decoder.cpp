@@ -11,15 +11,15 @@ app_protocols::DecodedPayload decodeMessage(base::BytesView bytes, std::string_v
     const bool isDecodable =
         bytes.size() <= app_protocols::kMaxDecodedBytes && !app_protocols::containsKeys(bytes);
     const auto message = isDecodable ? product.describeMessage(bytes) : std::nullopt;
-    auto json = message ? product.convertToJson(bytes) : std::nullopt;
-    if (json && json->size() > app_protocols::findDecodingBudget(bytes.size())) {
-        json.reset();
+    if (!message) {
+        return app_protocols::decodePayload(bytes);
     }
-    app_protocols::DecodedPayload payload =
-        app_protocols::decodePayload(json ? base::asBytes(*json) : bytes);
-    if (json) {
-        payload.productFormat = message->format;
+    const auto json = product.convertToJson(bytes);
+    if (!json || json->size() > app_protocols::findDecodingBudget(bytes.size())) {
+        return app_protocols::decodePayload(bytes);
     }
+    app_protocols::DecodedPayload payload = app_protocols::decodePayload(base::asBytes(*json));
+    payload.productFormat = message->format;
     return payload;
 }
 

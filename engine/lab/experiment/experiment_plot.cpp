@@ -74,25 +74,27 @@ std::vector<Shape> buildPlot(const Experiment& experiment, Size size, Font font,
                    PlotLabels::kRight, Color::SecondaryText);
     }
 
-    std::optional<Point> previous;
+    // A point without a result interrupts the line.
+    std::vector<Point> connected;
     for (const ExperimentPoint& point : experiment.points()) {
         const double column = across.toPixel(point.value);
         labels.add(std::to_string(point.value), {column, area.bottom() + line}, PlotLabels::kCenter,
                    Color::SecondaryText);
         const auto summary = point.summarize();
         if (!summary) {
-            previous.reset();
+            connected.clear();
             continue;
         }
         const Point mean{column, up.toPixel(summary->mean)};
         const Segment range{{column, up.toPixel(summary->minimum)},
                             {column, up.toPixel(summary->maximum)}};
         shapes.emplace_back(shape::Line{range, Color::SecondaryText, 1.5});
-        shapes.emplace_back(shape::Line{{previous.value_or(mean), mean}, Color::Focus, 2});
+        const Point previous = connected.empty() ? mean : connected.back();
+        shapes.emplace_back(shape::Line{{previous, mean}, Color::Focus, 2});
         shapes.emplace_back(shape::Box{Rect::around(mean, {8, 8}), Color::Focus, 4});
         labels.add(base::formatFixed(summary->mean, up.to <= 1 ? 2 : 1),
                    mean - Point{5, 3 + line / 2}, PlotLabels::kRight, Color::Focus);
-        previous = mean;
+        connected.push_back(mean);
     }
     for (const shape::Text& text : labels.texts) {
         shapes.emplace_back(text);
