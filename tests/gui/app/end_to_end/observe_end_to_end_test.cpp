@@ -31,6 +31,8 @@ class ObserveEndToEndTest : public QObject {
     std::unique_ptr<WindowFixture> m_fixture;
     std::vector<std::unique_ptr<QProcess>> m_agents;
 
+    static QByteArray peekOutput(QProcess& agent) { return agent.peek(agent.bytesAvailable()); }
+
     void startAgent(int number) {
         auto agent = std::make_unique<QProcess>();
         agent->setProcessChannelMode(QProcess::MergedChannels);
@@ -42,9 +44,7 @@ class ObserveEndToEndTest : public QObject {
         }
         agent->start(QStringLiteral("serf"), arguments);
         QVERIFY2(agent->waitForStarted(), "the package serf is not installed");
-        QByteArray output;
-        QTRY_VERIFY_WITH_TIMEOUT((output += agent->readAll()).contains("Serf agent running"),
-                                 kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(peekOutput(*agent).contains("Serf agent running"), kTimeoutMs);
         m_agents.push_back(std::move(agent));
     }
 
@@ -71,6 +71,10 @@ private Q_SLOTS:
     void init() {
         for (int number = 1; number <= 3; ++number) {
             startAgent(number);
+        }
+        // Swimscope does not probe a link while the newest member list lacks one of its ends.
+        for (const auto& agent : m_agents) {
+            QTRY_COMPARE_WITH_TIMEOUT(peekOutput(*agent).count("EventMemberJoin: "), 3, kTimeoutMs);
         }
         m_fixture = std::make_unique<WindowFixture>(WindowFixture::RealTime{});
     }
