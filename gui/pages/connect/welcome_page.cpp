@@ -87,7 +87,7 @@ QString describeSeeds(const RecentCluster& recent) {
     return QStringLiteral("%1 +%2").arg(first, TextFormat::number(seeds.size() - 1)).trimmed();
 }
 
-/// The row's label for the mode and the time is empty. WelcomePage::tick() sets it.
+/// Creates a row of the recent clusters. WelcomePage::tick() fills in its mode and time.
 QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent) {
     auto* row = makeWidget<QWidget>(parent, QStringLiteral("recentRow"));
     row->setAttribute(Qt::WA_TransparentForMouseEvents);

@@ -119,7 +119,7 @@ QString RoundTripSection::formatStatistics(const RttSummary& summary,
     if (!lossPercent) {
         return times;
     }
-    // Unlike the times, the loss does not cover the whole chart.
+    // The median and the peak cover the whole chart, but the loss covers only the latest pings.
     return tr("%1, recent loss %2%").arg(times, TextFormat::percent(lossPercent));
 }
 
