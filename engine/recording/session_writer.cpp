@@ -41,6 +41,85 @@ std::uint64_t findMaxExpansion(std::uint64_t nodes) {
     return std::min(kBaseBytes + nodes * nodes * kBytesPerCell, kMaxWrittenSegmentExpansion);
 }
 
+/// Returns the next entry of a segment that this session has encoded.
+std::optional<Entry> decodeEntry(SegmentDecoder& decoder, base::BytesView& bytes) {
+    auto entry = decoder.decode(bytes);
+    return entry ? *std::move(entry) : std::nullopt;
+}
+
+/// Returns the event that the session has emitted for an entry, if there is one.
+std::optional<events::EventRecord> toEventRecord(const Entry& entry) {
+    std::optional<events::SessionEvent> event;
+    if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
+        event = toSessionEvent(*input);
+    } else if (const auto* emitted = std::get_if<events::SessionEvent>(&entry.content)) {
+        event = *emitted;
+    }
+    if (!event) {
+        return std::nullopt;
+    }
+    return events::EventRecord{0, entry.at, entry.wallTime, *std::move(event)};
+}
+
+/// Encodes the part of `segment` after `start` as a segment of its own.
+base::Bytes cutSegment(base::BytesView segment, base::WallTime start, SegmentEncoder& encoder) {
+    SegmentDecoder decoder;
+    events::EventDigest digest(kContextEvents, kContextBytes);
+    base::Instant startInstant{};
+    std::optional<Entry> entry = decodeEntry(decoder, segment);
+    for (; entry && entry->wallTime <= start; entry = decodeEntry(decoder, segment)) {
+        startInstant = entry->at + (start - entry->wallTime);
+        if (const auto* keyframe = std::get_if<Keyframe>(&entry->content)) {
+            for (const events::EventRecord& record : keyframe->context) {
+                digest.add(record);
+            }
+        } else if (const std::optional record = toEventRecord(*entry)) {
+            digest.add(*record);
+        }
+    }
+    base::Bytes rest;
+    if (!encoder.encode({startInstant, start, makeKeyframe(digest)}, rest)) {
+        encoder.encode({startInstant, start, Keyframe{}}, rest);
+    }
+    for (; entry; entry = decodeEntry(decoder, segment)) {
+        encoder.encode(*entry, rest);
+    }
+    return rest;
+}
+
+/// Extends the last period of `store` with the status of a keyframe, unless polling was paused.
+void continuePeriodFrom(const Entry& keyframe, StoreWriter& store) {
+    for (const events::EventRecord& record : std::get<Keyframe>(keyframe.content).context) {
+        const auto* updated = std::get_if<events::StatusUpdated>(&record.event);
+        if (updated && !updated->status->isPaused) {
+            store.continueLastPeriod();
+            store.summarize({0, keyframe.at, keyframe.wallTime, record.event});
+        }
+    }
+}
+
+/// Fills the summary tables from a segment, so that a report and a replay cover the same time.
+void summarizeSegment(base::BytesView segment, bool continuesPeriod, StoreWriter& store) {
+    SegmentDecoder decoder;
+    const std::optional<Entry> keyframe = decodeEntry(decoder, segment);
+    if (!keyframe) {
+        return;
+    }
+    if (continuesPeriod) {
+        continuePeriodFrom(*keyframe, store);
+    }
+    base::WallTime latest = keyframe->wallTime;
+    while (const std::optional<Entry> entry = decodeEntry(decoder, segment)) {
+        if (entry->wallTime > latest + kMaxSilence) {
+            store.beginGap(latest);
+        }
+        latest = std::max(latest, entry->wallTime);
+        if (const std::optional record = toEventRecord(*entry)) {
+            store.summarize(*record);
+        }
+    }
+}
+
 }  // namespace
 
 SessionWriter::SessionWriter(RecordingSettings settings) : m_digest(kContextEvents, kContextBytes) {
@@ -213,7 +292,7 @@ void SessionWriter::beginSegment(base::Instant at) {
                               std::holds_alternative<swim::Event>(record.event);
         return isLogged && record.wallTime + kContextMessageAge < m_now;
     });
-    m_encoder.emplace(m_settings.includePayloads);
+    m_encoder = std::make_unique<SegmentEncoder>(m_settings.includePayloads);
     m_segment.clear();
     m_segmentStart = m_now;
     m_hasDroppedEntry = false;
@@ -370,35 +449,20 @@ base::Status SessionWriter::open(const std::string& location) {
 }
 
 base::Status SessionWriter::carryOver(StoreWriter& store) {
-    // A segment cannot be split. If the store already covers its start, a replay would repeat that
-    // time, so only the later changes are copied and a new segment begins.
+    // If the store already covers the start of the segment, a replay would repeat that time.
     const base::WallTime end = store.endTime();
     const bool overlaps = m_segmentStart < end && end <= m_now;
-    if (!overlaps) {
-        store.beginSegment(m_segmentStart);
-        store.append(m_segment);
-    }
-    for (const events::EventRecord& record : m_digest.records()) {
-        // The digest can contain records from before the clock was set back.
-        if (record.wallTime > m_now) {
-            continue;
-        }
-        const bool isJournal = std::holds_alternative<events::JournalEntry>(record.event);
-        const bool isChange = isJournal ||
-                              std::holds_alternative<diagnosis::Change>(record.event) ||
-                              std::holds_alternative<diagnosis::FindingEvent>(record.event);
-        // The journal entries that waited for the first segment precede its start.
-        const bool isMissing =
-            record.wallTime > end &&
-            (overlaps ? isChange : isJournal && m_segmentStart - record.wallTime < kMaxSilence);
-        if (isMissing || (!overlaps && record.wallTime >= m_segmentStart)) {
-            store.summarize(record);
-        }
-    }
+    const base::WallTime start = overlaps ? end : m_segmentStart;
+    auto encoder = std::make_unique<SegmentEncoder>(m_settings.includePayloads);
+    base::Bytes rest = overlaps ? cutSegment(m_segment, start, *encoder) : base::Bytes();
+    store.beginSegment(start);
+    store.append(overlaps ? rest : m_segment);
+    summarizeSegment(overlaps ? rest : m_segment, /*continuesPeriod=*/overlaps, store);
     base::Status stored = store.commit(m_now);
     if (stored && overlaps) {
-        m_encoder.reset();
-        m_segment.clear();
+        m_encoder = std::move(encoder);
+        m_segment = std::move(rest);
+        m_segmentStart = start;
     }
     return stored;
 }

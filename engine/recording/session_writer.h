@@ -92,7 +92,7 @@ private:
     bool m_isConnectionStored = false;
     std::string m_location;
     std::uint32_t m_generation = 0;
-    std::optional<SegmentEncoder> m_encoder;
+    std::unique_ptr<SegmentEncoder> m_encoder;
     /// The encoded entries of the current segment.
     base::Bytes m_segment;
     base::WallTime m_segmentStart{};

@@ -28,6 +28,17 @@ protected:
             return entry && entry->kind == kind;
         });
     }
+    int countReplayedDeaths() const {
+        int deaths = 0;
+        const auto store = openReader();
+        EXPECT_TRUE(Replayer(*store).play(now(), [&](const events::FeedRecord& record) {
+            const auto* entry = record.as<events::JournalEntry>();
+            if (entry && entry->kind == events::JournalKind::Died) {
+                ++deaths;
+            }
+        }));
+        return deaths;
+    }
     /// Kills a node, and expects that the file has this death and all earlier ones, and ends now.
     void expectDeathIsSaved(sim::HostId host, std::size_t deaths) {
         ASSERT_TRUE(cluster.apply(sim::Kill{host}));
@@ -179,17 +190,55 @@ TEST_F(RecordedSession, SavingResumesAfterAFullDisk) {
     EXPECT_TRUE(writer->state().error.empty());
     EXPECT_EQ(listHistories(folder).size(), 1u);
     const Summary summary = readAll();
-    EXPECT_EQ(summary.observed.size(), 2u);
+    EXPECT_EQ(summary.observed.size(), 1u);
     EXPECT_EQ(std::ranges::count(summary.events, Kind::Died, &SummaryEvent::kind), 2);
+    EXPECT_EQ(countReplayedDeaths(), 2) << "no time is lost or replayed twice";
     const auto store = openReader();
     Replayer replayer(*store);
-    int deaths = 0;
-    ASSERT_TRUE(replayer.play(now(), [&](const events::FeedRecord& record) {
-        const auto* entry = record.as<events::JournalEntry>();
-        deaths += entry && entry->kind == events::JournalKind::Died;
-    }));
-    EXPECT_LE(deaths, 2) << "no time is replayed twice";
+    ASSERT_TRUE(replayer.seek(now()));
     EXPECT_EQ(replayer.status()->counts.dead, 2u);
+}
+
+TEST_F(RecordedSession, ReportAndReplayAgreeAboutAnIncidentDuringAFullDisk) {
+    // The second incident is in a segment that starts while the disk is full.
+    for (const base::Duration delay : {0min, 10min}) {
+        SCOPED_TRACE(delay.count());
+        connect({.file = folder + "/" + std::to_string(delay.count())});
+        run(10s);
+        {
+            const test::FileSizeLimit limit(1);
+            run(delay + 10s);
+            ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+            run(50s);
+            ASSERT_TRUE(cluster.apply(sim::Restart{3}));
+            run(90s);
+        }
+        run(40s);
+
+        ASSERT_TRUE(writer->state().isPersistent);
+        const Summary summary = readAll();
+        ASSERT_FALSE(summary.findings.empty());
+        for (const FindingSpan& span : summary.findings) {
+            EXPECT_GE(span.time.from, summary.observed.back().from);
+        }
+        EXPECT_EQ(summary.observed.size(), delay == 0min ? 1u : 2u);
+        EXPECT_EQ(countReplayedDeaths(), 1);
+    }
+}
+
+TEST_F(RecordedSession, SuspendDuringAFullDiskRemainsAGap) {
+    connect({.folder = folder});
+    run(10s);
+    {
+        const test::FileSizeLimit limit(1);
+        run(10s);
+        hosts.back()->suspend(2min, hosts.back()->address());
+        run(10s);
+    }
+    run(40s);
+
+    ASSERT_TRUE(writer->state().isPersistent);
+    EXPECT_EQ(readAll().observed.size(), 2u);
 }
 
 TEST_F(RecordedSession, ClockThatIsBrieflyAheadDeletesNothing) {
