@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <string_view>
 
 namespace swimscope::events {
 
@@ -103,6 +104,50 @@ std::vector<JournalEntry> JournalSummarizer::takeSummaries(base::Instant now, bo
     }
     std::erase_if(m_waves, [&](const auto& item) { return hasEnded(item.second); });
     return summaries;
+}
+
+void JournalSummarizer::follow(base::Instant now, const JournalEntry& entry) {
+    // The remote engine has summarized these waves.
+    std::erase_if(m_waves,
+                  [now](const auto& item) { return now > item.second.lastAt + kMaxWaveInterval; });
+    if (entry.kind == JournalKind::Summary) {
+        for (auto& [kind, wave] : m_waves) {
+            if (isSummaryOf(entry, wave)) {
+                for (const std::string& node : entry.nodes) {
+                    wave.waitingNodes.erase(node);
+                }
+            }
+        }
+        return;
+    }
+    if (entry.category() != JournalCategory::Members || entry.count == 0 || entry.node().empty()) {
+        return;
+    }
+    if (entry.state && entry.kind != JournalKind::Suspected) {
+        m_waves[JournalKind::Suspected].waitingNodes.erase(entry.node());
+    }
+    if (formatWave(entry, {}).empty()) {
+        return;
+    }
+    Wave& wave = m_waves[entry.kind];
+    const bool hasFirstNodes = wave.firstNodes.size() >= kFirstWaveNodes;
+    if (entry.isRoutine && !hasFirstNodes) {
+        // The entry is routine for another reason, and awaits no summary.
+        return;
+    }
+    wave.lastAt = now;
+    if (!hasFirstNodes) {
+        wave.firstNodes.insert(entry.node());
+    } else if (entry.isRoutine && wave.waitingNodes.size() < kMaxSummaryNodes) {
+        wave.waitingNodes.insert(entry.node());
+        wave.last = entry;
+    }
+}
+
+/// A summary does not store the kind of its entries, so its text template identifies the wave.
+bool JournalSummarizer::isSummaryOf(const JournalEntry& summary, const Wave& wave) {
+    const std::string_view key = summary.text.key();
+    return key == formatWave(wave.last, {}).key() || key == wave.last.text.key();
 }
 
 JournalEntry JournalSummarizer::takeSummary(Wave& wave) {

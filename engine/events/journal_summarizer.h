@@ -26,6 +26,10 @@ public:
     std::vector<JournalEntry> add(base::Instant now, JournalEntry& entry, bool maySummarize);
     /// Returns the summaries that are due, or all of them if `isFinal` is set.
     std::vector<JournalEntry> takeSummaries(base::Instant now, bool isFinal);
+    /// Tracks an entry to which the summarizer of a remote engine has applied the rules. If that
+    /// engine is lost, a final takeSummaries() returns the summaries that it has not delivered. Use
+    /// either add() or follow() on one object.
+    void follow(base::Instant now, const JournalEntry& entry);
 
 private:
     struct Wave {
@@ -39,6 +43,7 @@ private:
     };
 
     static JournalEntry takeSummary(Wave& wave);
+    static bool isSummaryOf(const JournalEntry& summary, const Wave& wave);
     /// Applies rule 3.
     std::vector<JournalEntry> endEarlierState(const JournalEntry& entry);
 

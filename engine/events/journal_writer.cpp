@@ -66,6 +66,15 @@ void JournalWriter::tick(base::Instant now) {
     writeSummaries(now, /*isFinal=*/false);
 }
 
+void JournalWriter::finish(base::Instant now) {
+    m_now = now;
+    setDialing(false);
+    writeSummaries(now, /*isFinal=*/true);
+    for (JournalEntry& summary : m_remoteWaves.takeSummaries(now, /*isFinal=*/true)) {
+        append(std::move(summary));
+    }
+}
+
 void JournalWriter::setMember(bool isMember) {
     if (m_isMember && !isMember) {
         // A failure that only the local node has detected must not hide a later verdict.
@@ -95,7 +104,7 @@ void JournalWriter::add(base::Instant now, const SessionEvent& event) {
     } else if (const auto* updated = std::get_if<StatusUpdated>(&event)) {
         addStatus(updated->status);
     } else if (std::holds_alternative<SessionEnded>(event)) {
-        writeSummaries(now, /*isFinal=*/true);
+        finish(now);
     } else if (change && !change->newcomers.empty()) {
         addMassJoin(*change);
         return;

@@ -47,6 +47,11 @@ public:
     void add(base::Instant now, const SessionEvent& event);
     /// Writes the summaries and the entries of incidents that are due. Call it periodically.
     void tick(base::Instant now);
+    /// Tracks an entry that a remote engine has written; see finish().
+    void follow(base::Instant now, const JournalEntry& entry) { m_remoteWaves.follow(now, entry); }
+    /// Writes all entries that are held back, and the summaries that a remote engine has not
+    /// delivered. A SessionEnded event has the same effect.
+    void finish(base::Instant now);
     bool hasEntries() const { return !m_entries.empty(); }
     /// Returns the entries since the last call, with their IDs and the time `time`.
     std::vector<JournalEntry> take(base::WallTime time);
@@ -89,6 +94,7 @@ private:
     std::map<std::string, WrittenState, std::less<>> m_states;
     JournalLimiter m_limiter;
     JournalSummarizer m_summarizer;
+    JournalSummarizer m_remoteWaves;
     JournalIncidents m_incidents;
     JournalSequence m_sequence;
     std::vector<JournalEntry> m_entries;

@@ -150,6 +150,17 @@ void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
     }
 }
 
+void SessionWriter::finish() {
+    if (m_store && !m_encoder && !m_waitingEntries.empty()) {
+        beginSegment(m_waitingEntries.back().at);
+    }
+    commit();
+    const bool canRetry = m_nextAttempt != base::WallTime::max();
+    if (!m_path.empty() && !m_state.isPersistent && canRetry) {
+        openPersistent();
+    }
+}
+
 void SessionWriter::interrupt() {
     commit();
     if (m_store && m_encoder) {

@@ -39,6 +39,8 @@ public:
     void add(Entry entry) override;
     /// Stores the entries added so far and applies the retention limits.
     void commit();
+    /// Commits at the end of the session. Retries the file first if the recording is in memory.
+    void finish();
     /// Ends the segment because entries were lost.
     void interrupt();
     /// Closes the database and continues with `settings`. If `clear` is set, deletes the database.

@@ -77,6 +77,9 @@ void LiveEngine::drain(base::Instant now) {
             }
         }
     } while (m_monitor.poller().hasQueuedCommands());
+    if (hasEnded()) {
+        m_outbox.finish();
+    }
 }
 
 bool LiveEngine::inspectPacket(base::Instant now, capture::Packet& packet) {

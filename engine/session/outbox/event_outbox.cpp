@@ -23,6 +23,9 @@ bool EventOutbox::accept(const events::SessionEvent& event) {
 }
 
 void EventOutbox::forward(events::SessionEvent event) {
+    if (const auto* entry = std::get_if<events::JournalEntry>(&event)) {
+        m_journal.follow(m_now, *entry);
+    }
     if (accept(event)) {
         publish(makeRecord(std::move(event)));
     }
@@ -168,6 +171,13 @@ void EventOutbox::flush() {
     while (events::MessageRef message = m_messages.takeRecord(m_now)) {
         release(makeRecord(std::move(message)));
     }
+}
+
+void EventOutbox::finish() {
+    m_recipients.finishAll(m_now);
+    flush();
+    m_journal.finish(m_now);
+    publishJournal(m_now, m_environment.clocksAt(m_now).wall);
 }
 
 }  // namespace swimscope::session

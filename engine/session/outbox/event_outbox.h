@@ -57,6 +57,8 @@ public:
     /// Reports a routine event no later than the next flush().
     void defer(events::SessionEvent event);
     void flush();
+    /// Reports everything that is held back, because the source of the events has ended.
+    void finish();
     /// Returns when flush() must be called to report the batched joins or a message.
     std::optional<base::Instant> deadline() const;
     /// Returns the events that are ready. They are already part of the recording.

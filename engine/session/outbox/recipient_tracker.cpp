@@ -184,11 +184,15 @@ void RecipientTracker::handleEvent(base::Instant now, const events::SessionEvent
     if (result && result->final) {
         handleResult(now, *result);
     } else if (std::holds_alternative<events::SessionEnded>(event)) {
-        while (!m_messages.empty()) {
-            finish(now, m_messages.begin());
-        }
-        m_records.expire(base::Instant::max());
+        finishAll(now);
     }
+}
+
+void RecipientTracker::finishAll(base::Instant now) {
+    while (!m_messages.empty()) {
+        finish(now, m_messages.begin());
+    }
+    m_records.expire(base::Instant::max());
 }
 
 RecipientTracker::Message& RecipientTracker::addMessage(base::Instant now,

@@ -61,6 +61,8 @@ public:
     void beginSend(base::Instant now, swim::CommandId id, events::MessageRecord sent);
     /// Handles an event that the session is about to report.
     void handleEvent(base::Instant now, const events::SessionEvent& event);
+    /// Ends the tracking of all messages, and closes their records.
+    void finishAll(base::Instant now);
     /// Returns the ID of the query's record, or 0 if its tracking has ended.
     events::MessageId handleQueryReply(const app_protocols::QueryResponse& reply);
     /// Sets the bytes that the pending command `id` sends.

@@ -136,6 +136,7 @@ void Recorder::run(recording::RecordingSettings settings) {
             writer.commit();
         }
     }
+    writer.finish();
 }
 
 }  // namespace swimscope::session

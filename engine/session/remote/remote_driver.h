@@ -24,6 +24,8 @@ public:
     using Sink = std::function<void(events::EventRecord)>;
 
     RemoteDriver(net::Loop& loop, SessionConfig config, Sink sink);
+    /// Completes the recording, also if finish() has timed out.
+    ~RemoteDriver() { m_follower.finishJournal(); }
 
     base::Status bind() { return {}; }
     void start();

@@ -162,6 +162,7 @@ void StreamFollower::reportStatus(diagnosis::ClusterStatusRef status) {
 }
 
 void StreamFollower::endConnection() {
+    finishJournal();
     for (const std::string& node : std::exchange(m_suspectedNodes, {})) {
         m_outbox.report(diagnosis::SuspectedNode{node, {}});
     }

@@ -42,6 +42,9 @@ public:
     }
     /// Marks the last status as outdated, which starts a gap in the recording.
     void endConnection();
+    /// Writes the summaries that the engine has not delivered. The client must do so, because
+    /// Ctrl-C also terminates the command that carries the connection.
+    void finishJournal() { m_outbox.finish(); }
 
     /// Reports an event of the session itself.
     void report(events::SessionEvent event, base::WallTime now);

@@ -232,6 +232,43 @@ protected:
         const Feed feed = live();
         return {feed.begin() + start, feed.end()};
     }
+
+    /// Kills the second rack, and runs until a death has been shown that no summary lists yet.
+    void failRackUntilASummaryIsPending() {
+        injectIntoRack<sim::Kill>(0s);
+        for (int step = 0; step < 120 && listShownDeaths() == listDeaths(live()); ++step) {
+            cluster.runFor(500ms);
+        }
+        ASSERT_NE(listShownDeaths(), listDeaths(live()));
+    }
+
+    /// Returns the nodes with an entry of their death, including the routine entries.
+    std::multiset<std::string> listShownDeaths() const {
+        std::multiset<std::string> nodes;
+        for (const events::FeedRecord& record : live()) {
+            const auto* entry = record.as<JournalEntry>();
+            if (entry && entry->kind == events::JournalKind::Died && entry->count > 0) {
+                nodes.insert(entry->node());
+            }
+        }
+        return nodes;
+    }
+
+    static std::multiset<std::string> listDeaths(const Feed& feed) {
+        std::multiset<std::string> nodes;
+        for (const JournalEntry& entry : listEntries(feed)) {
+            if (entry.state == swim::State::Dead) {
+                nodes.insert(entry.nodes.begin(), entry.nodes.end());
+            }
+        }
+        return nodes;
+    }
+
+    std::multiset<std::string> listRecordedDeaths() {
+        writer->finish();
+        const auto store = *StoreReader::open(writer->state().location);
+        return listDeaths(Replayer(*store).seek(now())->records);
+    }
 };
 
 TEST_P(RackJournal, FailsInAboutTenRowsThatRecordAllNodes) {
@@ -279,6 +316,39 @@ TEST_P(RackJournal, FailsInAboutTenRowsThatRecordAllNodes) {
     const std::ptrdiff_t earlierDeaths = count(events::JournalKind::Died);
     inject(sim::Kill{3}, 45s);
     EXPECT_EQ(count(events::JournalKind::Died), earlierDeaths + 1) << "a single death has its row";
+}
+
+TEST_P(RackJournal, ExitRecordsEachShownDeath) {
+    failRackUntilASummaryIsPending();
+    host.finish();
+    cluster.runFor(10s);
+    ASSERT_TRUE(host.hasEnded());
+    EXPECT_EQ(listRecordedDeaths(), listShownDeaths());
+}
+
+TEST_P(RackJournal, ExitDuringAChangeOfTheModeRecordsEachShownDeath) {
+    failRackUntilASummaryIsPending();
+    host.submit(session::SetModeCommand{isJoined() ? AccessMode::Observe : AccessMode::Join});
+    host.finish();
+    cluster.runFor(10s);
+    ASSERT_TRUE(host.hasEnded());
+    EXPECT_EQ(listRecordedDeaths(), listShownDeaths());
+}
+
+TEST_P(RackJournal, ClientSummarizesWhatALostEngineHasNot) {
+    failRackUntilASummaryIsPending();
+    follower.endConnection();
+    EXPECT_EQ(listDeaths(test::buildFeed(follower.takeEvents())), listShownDeaths());
+}
+
+TEST_P(RackJournal, ClientRepeatsNoSummaryOfALostEngine) {
+    injectIntoRack<sim::Kill>(50s);
+    injectIntoRack<sim::Restart>(50s);
+    host.finish();
+    cluster.runFor(10s);
+    follower.takeEvents();
+    follower.finishJournal();
+    EXPECT_EQ(formatRows(test::buildFeed(follower.takeEvents())), "");
 }
 
 TEST_P(RackJournal, LosesPowerInAboutTenRows) {

@@ -241,6 +241,24 @@ TEST_F(RecordedSession, SuspendDuringAFullDiskRemainsAGap) {
     EXPECT_EQ(readAll().observed.size(), 2u);
 }
 
+TEST_F(RecordedSession, ExitSavesWhatAFullDiskHasKeptInMemory) {
+    const std::string path = folder + "/a.swimscope";
+    connect({.file = path});
+    run(10s);
+    {
+        const test::FileSizeLimit limit(1);
+        ASSERT_TRUE(cluster.apply(sim::Kill{3}));
+        run(50s);
+    }
+    writer->finish();
+    kill();
+
+    const auto store = *StoreReader::open(path);
+    Replayer replayer(*store);
+    ASSERT_TRUE(replayer.seek(now()));
+    EXPECT_EQ(replayer.status()->counts.dead, 1u);
+}
+
 TEST_F(RecordedSession, ClockThatIsBrieflyAheadDeletesNothing) {
     const std::string other = folder + "/other.swimscope";
     recordFirstDeath();

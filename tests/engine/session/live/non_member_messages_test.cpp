@@ -48,6 +48,15 @@ TEST_F(NonMemberMessages, AreSentWhileAJoinWaitsForConsent) {
     EXPECT_TRUE(program.peerNames.empty());
 }
 
+TEST_F(NonMemberMessages, AreNotLeftPendingByTheExit) {
+    start(AccessMode::Observe);
+    laptop.host.submit(SendCommand{"program", base::toBytes("x")});
+    laptop.host.finish();
+    const auto records = laptop.all<events::MessageRecord>();
+    ASSERT_FALSE(records.empty());
+    EXPECT_FALSE(records.back().isPending);
+}
+
 TEST_F(NonMemberMessages, NeverFallBackToPlaintext) {
     laptop.settings.keys = {base::Bytes(16, 7)};
     start(AccessMode::Observe);
