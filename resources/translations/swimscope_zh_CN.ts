@@ -9802,8 +9802,12 @@
             <translation>未达到法定人数</translation>
         </message>
         <message>
-            <source>The program can lose broadcasts, such as forwarded writes, because the local node does not relay them.</source>
-            <translation>由于本地节点不会转发广播，该程序可能丢失广播，例如转发的写请求。</translation>
+            <source>The program sends broadcasts and can lose some, because the local node does not relay them.</source>
+            <translation>该程序会发送广播。由于本地节点不会转发广播，部分广播可能丢失。</translation>
+        </message>
+        <message>
+            <source>If the program sends broadcasts, such as forwarded writes, it can lose some, because the local node does not relay them.</source>
+            <translation>如果该程序发送广播（例如转发的写请求），由于本地节点不会转发广播，部分广播可能丢失。</translation>
         </message>
         <message>
             <source>Raft in {0}: no known leader</source>

@@ -14,8 +14,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from measure import (CLUSTER_SIZE, PORT, Process, build_go, format_figure, measure_core_shares,
-                     next_address, print_header, print_row, start_cluster)
+from measure import (CLUSTER_SIZE, PORT, Node, Process, build_go, format_figure,
+                     measure_core_shares, next_address, print_header, print_row)
 
 CLI, GUI = "swimscope-node", "swimscope"
 CROWD_SIZES = (1000, 5000)
@@ -24,6 +24,7 @@ NODES_PER_SUBNET = 250
 FIRST_NETWORK = 100
 #: A session polls faster for 45 seconds after a change, such as its own join.
 WARM_UP_SECONDS = 60
+JOIN_SECONDS = 60
 
 
 class Bench:
@@ -52,9 +53,22 @@ class Bench:
                     stdout=subprocess.DEVNULL, env=environment))
 
     def join(self, program):
-        seed = start_cluster(self.stack, self.silent)[0].ip
+        # The cluster grows after the join, because only a single node is joined without a question.
+        seed = self.stack.enter_context(Node(self.silent)).ip
         self.seeds[program] = seed
-        return self.start_monitor(program, "--join", seed, "--name", "monitor")
+        monitor = self.start_monitor(program, "--join", seed, "--name", "monitor")
+        deadline = time.monotonic() + JOIN_SECONDS
+        while not self.lists_monitor(seed):
+            if time.monotonic() > deadline:
+                sys.exit(f"Cannot measure {program}: the join has timed out")
+            time.sleep(1)
+        for _ in range(CLUSTER_SIZE - 1):
+            self.stack.enter_context(Node(self.silent, seed))
+        return monitor
+
+    def lists_monitor(self, seed):
+        members = subprocess.check_output([self.programs / CLI, "members", seed], text=True)
+        return re.search(r"monitor .* alive", members) is not None
 
     def observe(self, program, size):
         network = FIRST_NETWORK + len(self.crowds)
@@ -77,8 +91,7 @@ class Bench:
 
     def check_membership(self):
         for name, seed in self.seeds.items():
-            members = subprocess.check_output([self.programs / CLI, "members", seed], text=True)
-            if not re.search(r"monitor .* alive", members):
+            if not self.lists_monitor(seed):
                 sys.exit(f"Invalid measurement: expected {name} to be a member")
 
 

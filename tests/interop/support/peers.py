@@ -41,7 +41,7 @@ class SwimscopeNode(JsonProcess):
         if label is not None:
             command += ["--label", label]
         if app == "plain":
-            # Outside loopback, joining an unknown program needs consent.
+            # Joining an unknown program needs consent.
             command.append("--force")
         super().__init__(f"Swimscope node {name}", [*command, *more], address)
         self.wait_event("started")

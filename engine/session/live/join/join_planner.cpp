@@ -348,6 +348,17 @@ std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
     return risk;
 }
 
+base::Phrase describeBroadcastRisk(bool hasSeenBroadcast) {
+    if (hasSeenBroadcast) {
+        return base::phrase(
+            "The program sends broadcasts and can lose some, because the local node does not relay "
+            "them.");
+    }
+    return base::phrase(
+        "If the program sends broadcasts, such as forwarded writes, it can lose some, because the "
+        "local node does not relay them.");
+}
+
 /// Returns the risks that apply to a plain memberlist program with the live nodes `peers`, the
 /// main risk first.
 DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
@@ -359,9 +370,7 @@ DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& 
     addFieldRisks(risks, peers, meta);
     // The broadcasts of a single node have no other recipient.
     if (peers.size() != 1) {
-        addRisk(risks, RiskKind::UnknownProgram,
-                base::phrase("The program can lose broadcasts, such as forwarded writes, because "
-                             "the local node does not relay them."));
+        addRisk(risks, RiskKind::UnknownProgram, describeBroadcastRisk(facts.hasSeenBroadcast));
     }
     addRisk(risks, RiskKind::UnknownProgram,
             base::phrase("The program may assign work to the local node."));
@@ -414,9 +423,10 @@ DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
     if (isUnknown) {
         const bool hasPayloads =
             std::ranges::any_of(peers, hasMetadata) || facts.ackFormat != PayloadFormat::Empty;
+        const bool isExempt = isLocal && peers.size() <= 1 && !hasPayloads;
         for (events::JoinRisk& risk : detectProgramRisks(settings, facts, peers, meta)) {
             const bool isSpecific = risk.kind != RiskKind::UnknownProgram;
-            risk.needsConsent = isSpecific || !isLocal || hasPayloads;
+            risk.needsConsent = isSpecific || !isExempt;
             risks.push_back(std::move(risk));
         }
     } else if (detectProduct(*facts.view).traits().usesSerfProtocol()) {
@@ -455,7 +465,8 @@ DetectedRisks detectAllRisks(const SessionConfig& config, const JoinFacts& facts
                              const NodeSetup& setup) {
     DetectedRisks risks = detectRisks(config, facts, setup);
     for (const poller::MemberViewRef& view : facts.otherViews) {
-        const JoinFacts other{.view = view, .address = facts.address};
+        const JoinFacts other{
+            .view = view, .address = facts.address, .hasSeenBroadcast = facts.hasSeenBroadcast};
         for (events::JoinRisk& risk : detectRisks(config, other, setup)) {
             if (std::ranges::count(risks, risk.text, &events::JoinRisk::text) == 0) {
                 risks.push_back(std::move(risk));

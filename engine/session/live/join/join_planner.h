@@ -49,6 +49,8 @@ struct JoinFacts {
     bool isUdpBlocked = false;
     /// See JoinCrashDetector::hasSuspectedCrash().
     bool hasSuspectedCrash = false;
+    /// See ClusterMonitor::hasSeenBroadcast().
+    bool hasSeenBroadcast = false;
 };
 
 /// The values that a local node presents to its peers. See events::JoinPlan.
@@ -84,8 +86,8 @@ std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
 /// - Among peers with protobuf or gob metadata, the default metadata is empty. Their decoders
 ///   reject text, and a copy of a peer's values would claim that peer's ID or address.
 /// - No guess is safe for every program, so an unknown program needs consent. The exception is a
-///   cluster on this host's loopback interface whose nodes have neither metadata nor an ack
-///   payload, because such a program has nothing to misread.
+///   single node on this host's loopback interface with neither metadata nor an ack payload. It has
+///   nothing to misread, and its broadcasts have no other recipient.
 /// - A Serf cluster counts as an unknown program if all nodes have a tag with an address that the
 ///   local node lacks. A program that embeds Serf connects to each member at such an address.
 /// - memberlist rejects a node whose versions are outside any peer's range (protocol.md 4.9).

@@ -229,6 +229,7 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
         !isUdpWaived && !hasPeers() && poller::supportsReverseProbes(view->rows);
     co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
     m_attempt.isCheckingUdp = false;
+    facts.hasSeenBroadcast = m_monitor.hasSeenBroadcast();
     if (hasPeers()) {
         facts.fixedSetup = m_node->setup();
     } else {
@@ -848,6 +849,7 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
 JoinFacts JoinSupervisor::currentFacts() const {
     JoinFacts facts = m_facts;
     facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
+    facts.hasSeenBroadcast = m_monitor.hasSeenBroadcast();
     if (m_node) {
         facts.fixedSetup = m_node->setup();
     }

@@ -48,6 +48,8 @@ public:
     Output drain(base::Instant now);
     /// Returns when LiveAnalyzer::evaluate() must be called.
     std::optional<base::Instant> deadline() const { return m_analyzer.deadline(); }
+    /// Returns true once an ack of an unknown program has carried a broadcast.
+    bool hasSeenBroadcast() const { return m_hasTakenBroadcast; }
     /// Stops all automatic requests for good and closes the analyzer.
     void close(base::Instant now);
 

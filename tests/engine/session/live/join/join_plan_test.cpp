@@ -197,16 +197,17 @@ bool listsRisk(const events::JoinPlan& plan, std::string_view text) {
     });
 }
 
-TEST(JoinPlan, ExemptsLoopbackOnlyWithoutMetadataAndAckPayload) {
+TEST(JoinPlan, ExemptsOnlyASingleLoopbackNodeWithoutPayloads) {
     SessionConfig remote;
     remote.isRemote = true;
     EXPECT_FALSE(planFor({{"127.0.0.1:1"}}).needsConsent());
     EXPECT_FALSE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", "swimscope=1", "n2"}}).needsConsent());
+    EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", "", "n2"}}).needsConsent());
     EXPECT_TRUE(planFor({{"127.0.0.1:1"}}, remote).needsConsent());
     EXPECT_TRUE(planFor({{"127.0.0.1:1", "", "localhost:8001"}}).needsConsent());
     EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"10.0.0.1:1", "", "n2"}}).needsConsent());
     for (const std::string meta : {"{}", R"({"id": 1})", "zone=a", "\x81\xa1z\x01", "\x08\x01"}) {
-        EXPECT_TRUE(planFor({{"127.0.0.1:1"}, {"127.0.0.1:2", meta, "n2"}}).needsConsent()) << meta;
+        EXPECT_TRUE(planFor({{"127.0.0.1:1", meta}}).needsConsent()) << meta;
     }
     for (const auto ack :
          {app_protocols::PayloadFormat::Json, app_protocols::PayloadFormat::Unknown}) {
@@ -248,7 +249,7 @@ TEST(JoinPlan, ListsOnlyTheRisksThatApply) {
         planFor({json}, config, app_protocols::PayloadFormat::Json).hasRisk(Risk::AckFormat));
 
     const PlannedPeer neighbor{"10.0.0.9:2", "", "n2"};
-    EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "can lose broadcasts"));
+    EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "If the program sends broadcasts"));
     EXPECT_TRUE(listsRisk(planFor({json, neighbor}), "shares the IP address 10.0.0.9 with n2."));
     EXPECT_FALSE(listsRisk(planFor({json, neighbor, {"10.0.0.9:3", "", "n3"}}), "shares the IP"));
 }

@@ -97,6 +97,22 @@ TEST_F(StoppedPings, AlsoApplyWhileAJoinWaitsForConsent) {
     EXPECT_TRUE(laptop.awaitState(StateKind::Joined));
 }
 
+TEST_F(StoppedPings, JoinQuestionStatesThatTheProgramBroadcastsOnlyAfterABroadcast) {
+    laptop.settings.acceptedRisks.clear();
+    observe();
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    EXPECT_TRUE(laptop.hasReported("If the program sends broadcasts"));
+    EXPECT_FALSE(laptop.hasReported("The program sends broadcasts"));
+
+    laptop.execute(SetModeCommand{AccessMode::Observe});
+    ASSERT_TRUE(laptop.awaitState(StateKind::Observing));
+    broadcast();
+    laptop.execute(SetModeCommand{AccessMode::Join});
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    EXPECT_TRUE(laptop.hasReported("The program sends broadcasts"));
+}
+
 TEST_F(StoppedPings, AreNotResumedByOtherCommands) {
     observe();
     broadcast();
