@@ -9803,7 +9803,7 @@
         </message>
         <message>
             <source>The program sends broadcasts and can lose some, because the local node does not relay them.</source>
-            <translation>该程序会发送广播。由于本地节点不会转发广播，部分广播可能丢失。</translation>
+            <translation>该程序会发送广播，而本地节点不会转发广播，因此部分广播可能丢失。</translation>
         </message>
         <message>
             <source>If the program sends broadcasts, such as forwarded writes, it can lose some, because the local node does not relay them.</source>
