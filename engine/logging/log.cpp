@@ -14,6 +14,7 @@
 #include <spdlog/sinks/rotating_file_sink.h>
 
 #include "engine/base/bytes.h"
+#include "engine/base/output_file.h"
 #include "engine/base/redactor.h"
 #include "engine/platform/file.h"
 #include "engine/platform/terminal.h"
@@ -77,6 +78,9 @@ base::Result<spdlog::sink_ptr> openFile(const std::string& path) {
     const auto status = std::filesystem::symlink_status(path, ignored);
     if (exists(status) && !is_regular_file(status)) {
         return failure(base::phrase("not a regular file"));
+    }
+    if (const base::Status allowed = base::checkOutputPath(path); !allowed) {
+        return allowed.failure();
     }
     spdlog::file_event_handlers handlers;
     handlers.before_open = [](const std::string& file) {

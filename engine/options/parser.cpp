@@ -4,6 +4,7 @@
 #include <cctype>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <sstream>
 
 #include "engine/base/redactor.h"
@@ -156,6 +157,34 @@ bool isSentenceContinued(const std::string& line, int next) {
     return line.ends_with('.') ? std::islower(next) != 0 : std::isalnum(next) != 0;
 }
 
+bool namesSameFile(const std::string& a, const std::string& b) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    // equivalent() is false for a file that does not exist yet.
+    const fs::path resolved = fs::weakly_canonical(fs::absolute(a, ignored), ignored);
+    return fs::equivalent(a, b, ignored) ||
+           (!resolved.empty() &&
+            resolved == fs::weakly_canonical(fs::absolute(b, ignored), ignored));
+}
+
+/// Rejects a log file that is also an input or an output of the command, such as its key file.
+void rejectSharedLogFile(const CLI::App& app, const std::string& logFile) {
+    if (logFile.empty()) {
+        return;
+    }
+    for (const CLI::Option* option : app.get_options()) {
+        const bool namesFile = option->get_type_name().find("FILE") != std::string::npos;
+        if (!namesFile || option->check_lname("log-file")) {
+            continue;
+        }
+        for (const std::string& file : option->results()) {
+            if (namesSameFile(logFile, file)) {
+                reject("Invalid --log-file: expected a file that no other argument names");
+            }
+        }
+    }
+}
+
 }  // namespace
 
 std::string wrapHelp(const std::string& help, std::size_t width) {
@@ -236,6 +265,7 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, const CommandHelp& help, 
         std::reverse(arguments.begin(), arguments.end());
         app.parse(std::move(arguments));
         validate();
+        rejectSharedLogFile(app, log.file);
         if (const base::Status configured = logging::configure(log); !configured) {
             reject(configured.error());
         }

@@ -31,6 +31,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/models/storage/settings_file.h"
 #include "gui/widgets/click_guard.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "gui/widgets/style/motion_settings.h"
@@ -95,7 +96,7 @@ void handleStartupMessage(QtMsgType type, const QMessageLogContext&, const QStri
 }
 
 QString optionOrSetting(const QString& given, const char* key) {
-    return given.isEmpty() ? QSettings().value(QLatin1String(key)).toString() : given;
+    return given.isEmpty() ? SettingsFile::value(QLatin1String(key)).toString() : given;
 }
 
 /// The sessions that the atexit handler shuts down. Qt exits immediately when the X server

@@ -19,6 +19,7 @@
 #include "gui/lab/picture/scene_view.h"
 #include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/storage/files.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"

@@ -1,13 +1,12 @@
 #include "gui/widgets/file_dialogs.h"
 
-#include <QCoreApplication>
 #include <QDate>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QSaveFile>
-#include <QSettings>
 #include <QStorageInfo>
+
+#include "gui/models/storage/settings_file.h"
 
 namespace swimscope::gui {
 
@@ -27,8 +26,7 @@ QString filterSuffix(const QString& filter) {
 
 QString runFileDialog(QFileDialog& dialog, const QStringList& filters) {
     const QString key = QStringLiteral("files/folder");
-    QSettings settings;
-    const QString folder = settings.value(key).toString();
+    const QString folder = SettingsFile::value(key).toString();
     if (isOnRealFileSystem(folder)) {
         dialog.setDirectory(folder);
     }
@@ -37,7 +35,7 @@ QString runFileDialog(QFileDialog& dialog, const QStringList& filters) {
         return {};
     }
     QString path = dialog.selectedFiles().value(0);
-    settings.setValue(key, QFileInfo(path).absolutePath());
+    SettingsFile::setValue(key, QFileInfo(path).absolutePath());
     return path;
 }
 
@@ -78,15 +76,6 @@ QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringLis
     QFileDialog dialog(&parent, title);
     dialog.setFileMode(QFileDialog::ExistingFile);
     return runFileDialog(dialog, filters);
-}
-
-QString writeFile(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-        return QCoreApplication::translate("FileDialogs", "Cannot write %1: %2")
-            .arg(path, file.errorString());
-    }
-    return {};
 }
 
 QString datedFileName(const QStringList& components) {

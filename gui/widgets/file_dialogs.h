@@ -15,9 +15,6 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
 /// Like chooseFileToSave(), but asks for an existing file to read.
 QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters);
 
-/// Writes a file atomically on any thread. Returns an error message, or an empty string.
-QString writeFile(const QString& path, const QByteArray& bytes);
-
 /// Builds a file name from `components` and today's date; for example, "prod-eu" and "events" give
 /// "prod-eu-events-2026-01-02". Characters that are special to file systems are replaced.
 QString datedFileName(const QStringList& components);

@@ -7,7 +7,7 @@
 #include <QSvgGenerator>
 #include <QWidget>
 
-#include "gui/widgets/file_dialogs.h"
+#include "gui/models/storage/files.h"
 
 namespace swimscope::gui {
 
@@ -40,14 +40,14 @@ QImage renderImage(QWidget& widget) {
     return image;
 }
 
+}  // namespace
+
 QByteArray encodePng(const QImage& image) {
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     image.save(&buffer, "PNG");
     return buffer.data();
 }
-
-}  // namespace
 
 std::function<QString()> prepareImageExport(QWidget& widget, const QString& path) {
     const QString kind = QFileInfo(path).suffix().toLower();

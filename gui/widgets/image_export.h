@@ -3,9 +3,12 @@
 #include <QString>
 #include <functional>
 
+class QImage;
 class QWidget;
 
 namespace swimscope::gui {
+
+QByteArray encodePng(const QImage& image);
 
 /// Renders the widget as SVG or PNG, depending on the file extension. PNG is rendered at twice the
 /// size for printing. Returns a job that encodes and saves the image on any thread. The job returns

@@ -13,8 +13,8 @@ ZIG_PREFIX = ROOT / "build/zig"
 
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
 NATIVE_SOURCES = ("base/base64_groups.cpp", "base/key_fingerprint.cpp",
-                  "base/redactor.cpp", "base/rewording.cpp", "base/text_file.cpp", "wire/aes_gcm.cpp",
-                  "wire/checksum.cpp", "wire/snappy.cpp")
+                  "base/output_file.cpp", "base/redactor.cpp", "base/rewording.cpp",
+                  "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp", "wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
     "app_protocols": ("json_scalars.cpp", "member_role.cpp", "msgpack_json.cpp", "tags.cpp",

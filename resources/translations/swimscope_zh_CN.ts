@@ -5314,10 +5314,6 @@
             <translation>历史记录超过 2 GB。请选择更短的时间段。</translation>
         </message>
         <message>
-            <source>Cannot write to the temporary folder</source>
-            <translation>无法写入临时文件夹</translation>
-        </message>
-        <message>
             <source>Invalid command to connect through: expected one line, such as &quot;ssh bastion&quot;</source>
             <translation>“连接经由”命令无效：应为单行命令，例如“ssh bastion”</translation>
         </message>
@@ -9837,6 +9833,18 @@
             <source>Swimscope stopped its routine pings, because nodes could otherwise miss broadcasts. RTT and UDP are not measured unless the pings are resumed.</source>
             <translation>为免节点漏收广播，Swimscope 已停止例行 ping。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
         </message>
+        <message>
+            <source>Cannot write {0}: the file contains a recording</source>
+            <translation>无法写入 {0}：该文件包含录制数据</translation>
+        </message>
+        <message>
+            <source>Cannot write {0}: the file contains a packet capture</source>
+            <translation>无法写入 {0}：该文件包含抓包数据</translation>
+        </message>
+        <message>
+            <source>Cannot write to the temporary folder: {0}</source>
+            <translation>无法写入临时文件夹：{0}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10625,10 +10633,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>file is too large</source>
             <translation>文件过大</translation>
-        </message>
-        <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
         </message>
         <message>
             <source>not a Swimscope profile</source>
@@ -11896,10 +11900,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Export failed</source>
             <translation>导出失败</translation>
-        </message>
-        <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
         </message>
     </context>
     <context>
@@ -13869,10 +13869,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>HTML 文件 (*.html)</translation>
         </message>
         <message>
-            <source>Cannot export to %1: the file is currently open</source>
-            <translation>无法导出到 %1：该文件当前已打开</translation>
-        </message>
-        <message>
             <source>Exporting to %1…</source>
             <translation>正在导出到 %1…</translation>
         </message>
@@ -13903,10 +13899,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>History not saved</source>
             <translation>历史记录未保存</translation>
-        </message>
-        <message>
-            <source>Report exported. Only the owner can read the file (mode 0600): %1</source>
-            <translation>报告已导出。只有所有者可以读取该文件（权限 0600）：%1</translation>
         </message>
         <message>
             <source>The service saves the history. This window shows a temporary copy.</source>
@@ -13951,6 +13943,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Opening %1…</source>
             <translation>正在打开 %1…</translation>
+        </message>
+        <message>
+            <source>Report exported to %1</source>
+            <translation>报告已导出到 %1</translation>
+        </message>
+        <message>
+            <source>Cannot save the history settings</source>
+            <translation>无法保存历史记录设置</translation>
         </message>
     </context>
     <context>
@@ -14874,13 +14874,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>cut off</source>
             <translation>已隔离</translation>
-        </message>
-    </context>
-    <context>
-        <name>FileDialogs</name>
-        <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
         </message>
     </context>
     <context>
@@ -16725,10 +16718,6 @@ links down</source>
             <translation>此名称对应的文件 %1 已损坏。请选择其他名称，或删除该文件。</translation>
         </message>
         <message>
-            <source>Cannot write %1: %2</source>
-            <translation>无法写入 %1：%2</translation>
-        </message>
-        <message>
             <source>The message no longer exists.</source>
             <translation>该消息已不存在。</translation>
         </message>
@@ -16739,6 +16728,20 @@ links down</source>
         <message>
             <source>Cannot delete %1: %2</source>
             <translation>无法删除 %1：%2</translation>
+        </message>
+    </context>
+    <context>
+        <name>ExportTable</name>
+        <message>
+            <source>The export was canceled</source>
+            <translation>导出已取消</translation>
+        </message>
+    </context>
+    <context>
+        <name>SettingsFile</name>
+        <message>
+            <source>Cannot read %1: permission denied</source>
+            <translation>无法读取 %1：权限不足</translation>
         </message>
     </context>
 </TS>

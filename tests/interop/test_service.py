@@ -215,7 +215,8 @@ class ServiceTest(Case):
 
     def test_monitoring_continues_without_a_history_folder(self):
         agent, = self.start_agents("a")
-        service = self.serve('history.folder = "/dev/null/history"\n' +
+        # No folder can be created below a regular file.
+        service = self.serve(f'history.folder = "{__file__}/history"\n' +
                              cluster_table("prod", [agent.address]))
         service.wait_log("History is not being saved")
         service.wait_value("cluster_up", 1)

@@ -24,4 +24,12 @@ private:
     rlimit m_previous{};
 };
 
+/// Returns the result of `write` under a FileSizeLimit. Check that result afterward, because the
+/// limit also applies to the output of the test.
+template <typename Write>
+auto withFileSizeLimit(rlim_t bytes, Write write) {
+    const FileSizeLimit limit(bytes);
+    return write();
+}
+
 }  // namespace swimscope::test

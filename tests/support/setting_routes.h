@@ -33,7 +33,7 @@ public:
                 {{"attach", {"a"}}},
                 {{"attach", {"a"}}, {"via", {"ssh a"}}},
                 {{"demo", {"true"}}},
-                {{"file", {"/dev/null"}}}};
+                {{"file", {m_file}}}};
     }
 
     /// Returns a valid value that is not the default. Throws if no candidate suits the row.

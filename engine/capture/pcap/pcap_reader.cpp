@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 #include <string_view>
 
 #include <pcap/pcap.h>
 
+#include "engine/base/output_file.h"
 #include "engine/capture/pcap/duplicate_filter.h"
 #include "engine/capture/pcap/fragment_reassembler.h"
 #include "engine/capture/pcap/tcp_reassembler.h"
@@ -183,9 +183,6 @@ private:
 }  // namespace
 
 bool isCaptureFile(const std::string& path) {
-    // pcap with microseconds, pcap with nanoseconds, and pcapng. Each has two byte orders.
-    constexpr std::string_view kMagicNumbers[] = {"\xa1\xb2\xc3\xd4", "\xa1\xb2\x3c\x4d",
-                                                  "\n\r\r\n"};
     std::error_code ignored;
     if (path == "-" || std::filesystem::is_fifo(path, ignored)) {
         return true;
@@ -193,14 +190,7 @@ bool isCaptureFile(const std::string& path) {
     if (!std::filesystem::is_regular_file(path, ignored)) {
         return false;
     }
-    if (path.ends_with(".pcap") || path.ends_with(".pcapng")) {
-        return true;
-    }
-    std::string start(4, '\0');
-    std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
-    const std::string reversed(start.rbegin(), start.rend());
-    return std::ranges::any_of(
-        kMagicNumbers, [&](std::string_view magic) { return magic == start || magic == reversed; });
+    return path.ends_with(".pcap") || path.ends_with(".pcapng") || base::hasCaptureSignature(path);
 }
 
 base::Status readPcap(const std::string& path, PayloadSink& sink) {

@@ -287,10 +287,6 @@ base::Status writeReport(const OpenRecording& source, const ReportOptions& optio
     if (from > until) {
         return makeError("Invalid time range: --from is after --until");
     }
-    if (std::error_code ignored;
-        std::filesystem::equivalent(options.file, options.output, ignored)) {
-        return makeError("Cannot write " + options.output + ": it is the recording");
-    }
     const auto summary =
         source.store->readSummary({std::max(from, extent.from), std::min(until, extent.until)});
     if (!summary) {

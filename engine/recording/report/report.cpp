@@ -2,18 +2,16 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <iterator>
 #include <span>
 
 #include "engine/base/format.h"
+#include "engine/base/output_file.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
-#include "engine/platform/file.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
-#include "engine/recording/store/files.h"
 #include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
@@ -522,17 +520,7 @@ std::string renderReport(const RecordingInfo& info, const Summary& summary,
 }
 
 base::Status saveReport(const std::string& path, const std::string& html) {
-    std::error_code error;
-    const auto status = std::filesystem::status(path, error);
-    // Replacing a device or a symbolic link, such as /dev/stdout, would damage the system.
-    if (exists(status) && !is_regular_file(status)) {
-        return base::Error{base::phrase("Cannot write {0}: it is not a regular file", path)};
-    }
-    const std::string target = std::filesystem::weakly_canonical(path, error).string();
-    if (!error) {
-        error = platform::replacePrivateFile(target, html);
-    }
-    return error ? base::Status(storage::makeWriteError(path, error)) : base::Status();
+    return base::writeFile(path, html, base::NewFileMode::Private);
 }
 
 }  // namespace swimscope::recording

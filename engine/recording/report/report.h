@@ -22,8 +22,7 @@ struct ReportLanguage {
 std::string renderReport(const RecordingInfo& info, const Summary& summary,
                          const ReportLanguage& language = {});
 
-/// Replaces `path` atomically with a file of mode 0600 that contains `html`. Fails if `path` exists
-/// and is not a regular file. Blocks on I/O.
+/// Writes `html` with base::writeFile(). A new file is private, like the recording.
 base::Status saveReport(const std::string& path, const std::string& html);
 
 }  // namespace swimscope::recording

@@ -153,30 +153,35 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
     if (std::filesystem::equivalent(source.displayName(), path, error)) {
         return base::Error{base::phrase("Cannot export to {0}: it is the open recording", path)};
     }
-    if (std::filesystem::is_other(path, error)) {
-        return makeNotRecordingError(path);
+    // An export may replace another recording, such as an earlier export.
+    if (!base::hasRecordingSignature(path)) {
+        if (base::Status allowed = base::checkOutputPath(path); !allowed) {
+            return allowed;
+        }
+    }
+    // SQLite writes by itself and cannot write to a pipe, so base::writeFile() does not apply.
+    platform::FileReplacement file;
+    error = file.open(path, base::NewFileMode::Private);
+    if (error) {
+        return makeWriteError(path, error);
     }
     platform::FileLock lock;
     if (base::Status locked = lockDatabase(lock, path); !locked) {
         return locked;
     }
-    std::string temporary = path;
-    error = platform::createTemporaryFile(temporary);
+    const base::Status written = writeExport(
+        source, Database(file.temporaryPath(), Database::Access::Write, path), range, percent);
+    if (!written) {
+        return written;
+    }
+    error = file.commit();
     if (error) {
         return makeWriteError(path, error);
     }
-    base::Status written =
-        writeExport(source, Database(temporary, Database::Access::Write, path), range, percent);
-    if (written) {
-        // SQLite would apply the log of the replaced database to the new file.
-        deleteJournals(path);
-        error = platform::renameDurably(temporary, path);
-        if (error) {
-            written = makeWriteError(path, error);
-        }
-    }
-    std::filesystem::remove(temporary, error);
-    return written;
+    // SQLite would apply the log of the replaced database to the new file. Until the replacement
+    // has succeeded, that log is still part of the old recording.
+    deleteJournals(file.targetPath());
+    return {};
 }
 
 }  // namespace swimscope::recording::storage

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <filesystem>
 
 namespace swimscope::recording::storage {
@@ -20,22 +19,6 @@ std::string makeSiblingPath(const std::string& path, const char* suffix) {
 
 base::Error makeReadError(const std::string& path, std::error_code error) {
     return {base::phrase("Cannot read {0}: {1}", path, error.message())};
-}
-
-base::Error makeWriteError(const std::string& path, std::error_code error) {
-    switch (error.value()) {
-        case ENOSPC:
-        case EDQUOT:
-        case EFBIG:
-            return {
-                base::phrase("Cannot write {0}: the disk is full or a quota is exceeded", path)};
-        case EACCES:
-        case EPERM:
-        case EROFS:
-            return {base::phrase("Cannot write {0}: the file or its folder is read-only", path)};
-        default:
-            return {base::phrase("Cannot write {0}: {1}", path, error.message())};
-    }
 }
 
 base::Error makeNotRecordingError(const std::string& path) {

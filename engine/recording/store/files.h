@@ -3,6 +3,7 @@
 #include <string>
 #include <system_error>
 
+#include "engine/base/output_file.h"
 #include "engine/base/result.h"
 #include "engine/platform/file.h"
 
@@ -10,7 +11,7 @@
 namespace swimscope::recording::storage {
 
 base::Error makeReadError(const std::string& path, std::error_code error);
-base::Error makeWriteError(const std::string& path, std::error_code error);
+using base::makeWriteError;
 base::Error makeNotRecordingError(const std::string& path);
 base::Error makeNewerVersionError(const std::string& path);
 base::Error makeOlderVersionError(const std::string& path);

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "engine/base/output_file.h"
 #include "engine/recording/store/files.h"
 
 namespace swimscope::recording::storage {
@@ -12,7 +13,6 @@ namespace swimscope::recording::storage {
 namespace {
 
 /// "SWIM" in ASCII.
-constexpr std::int64_t kApplicationId = 0x5357494d;
 constexpr std::int64_t kSchemaVersion = 5;
 
 /// checkSchema() compares this text with the file, so any change requires a new kSchemaVersion.
@@ -55,7 +55,7 @@ bool hasConnectionTable(Database& database) {
 }  // namespace
 
 void createSchema(Database& database) {
-    database.run("PRAGMA application_id = " + std::to_string(kApplicationId));
+    database.run("PRAGMA application_id = " + std::to_string(base::kRecordingApplicationId));
     database.run("PRAGMA user_version = " + std::to_string(kSchemaVersion));
     for (const char* statement : kSchema) {
         database.run(statement);
@@ -65,7 +65,7 @@ void createSchema(Database& database) {
 void checkSchema(Database& database) {
     database.run("PRAGMA application_id", {}, [&](const Row& row) {
         // Read as text, because the IDs of other applications can be negative.
-        if (row.text(0) != std::to_string(kApplicationId)) {
+        if (row.text(0) != std::to_string(base::kRecordingApplicationId)) {
             database.fail(makeNotRecordingError(database.displayName()));
         }
     });

@@ -1,16 +1,20 @@
 #include "engine/session/remote/history_download.h"
 
+#include <cerrno>
 #include <filesystem>
 
 #include "engine/platform/file.h"
+#include "engine/platform/terminal.h"
 #include "engine/recording/store/store_reader.h"
 
 namespace swimscope::session::remote {
 
 TemporaryRecording::TemporaryRecording() {
-    std::error_code error;
-    m_path = std::filesystem::temp_directory_path(error) / "swimscope-history";
-    if (error || platform::createTemporaryFile(m_path)) {
+    m_path = std::filesystem::temp_directory_path(m_error) / "swimscope-history";
+    if (!m_error) {
+        m_error = platform::createTemporaryFile(m_path);
+    }
+    if (m_error) {
         m_path.clear();
     }
 }
@@ -25,12 +29,22 @@ TemporaryRecording::~TemporaryRecording() {
     }
 }
 
+HistoryDownload::HistoryDownload() : m_output(platform::openForAppending(m_file.path())) {
+    if (!m_output) {
+        const std::error_code openError(errno, std::generic_category());
+        m_writeError = m_file.error() ? m_file.error() : openError;
+    }
+}
+
 base::Status HistoryDownload::append(const HistoryChunk& chunk) {
     m_receivedBytes += chunk.data.size();
     if (m_receivedBytes > kMaxHistoryBytes) {
         return base::Error{base::phrase("The history exceeds 2 GB. Select a shorter period.")};
     }
-    m_stream << chunk.data;
+    if (!m_writeError) {
+        m_writeError.assign(platform::writeAll(m_output.get(), chunk.data),
+                            std::generic_category());
+    }
     return {};
 }
 
@@ -38,8 +52,9 @@ base::Status HistoryDownload::import(const std::string& path) {
     if (m_receivedBytes == 0) {
         return {};
     }
-    if (!m_stream.flush()) {
-        return base::Error{base::phrase("Cannot write to the temporary folder")};
+    if (m_writeError) {
+        return base::Error{
+            base::phrase("Cannot write to the temporary folder: {0}", m_writeError.message())};
     }
     const auto reader = recording::StoreReader::open(m_file.path());
     const auto info = reader ? (*reader)->readInfo() : base::Error{reader.error()};

@@ -1,11 +1,12 @@
 #pragma once
 
-#include <fstream>
 #include <future>
 #include <memory>
 #include <optional>
 #include <string>
+#include <system_error>
 
+#include "engine/platform/descriptor.h"
 #include "engine/session/remote/message.h"
 
 namespace swimscope::session::remote {
@@ -13,20 +14,24 @@ namespace swimscope::session::remote {
 /// A recording in the temporary folder, with mode 0600. The destructor deletes it.
 class TemporaryRecording {
 public:
-    /// Creates an empty file. If that fails, path() is empty.
+    /// Creates an empty file. If that fails, path() is empty and error() has the reason.
     TemporaryRecording();
     TemporaryRecording(const TemporaryRecording&) = delete;
     ~TemporaryRecording();
 
     const std::string& path() const { return m_path; }
+    std::error_code error() const { return m_error; }
 
 private:
     std::string m_path;
+    std::error_code m_error;
 };
 
 /// Receives the history of a service. All methods block on I/O.
 class HistoryDownload {
 public:
+    HistoryDownload();
+
     /// Stores a chunk. Fails if the history exceeds kMaxHistoryBytes.
     base::Status append(const HistoryChunk& chunk);
     /// Copies the rows of the received file to a new database at `path`, so that the untrusted file
@@ -36,7 +41,9 @@ public:
 
 private:
     TemporaryRecording m_file;
-    std::ofstream m_stream{m_file.path(), std::ios::binary};
+    platform::Descriptor m_output;
+    /// The first failed write, which import() reports.
+    std::error_code m_writeError;
     std::uint64_t m_receivedBytes = 0;
 };
 

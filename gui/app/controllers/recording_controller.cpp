@@ -190,7 +190,7 @@ void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histor
 void RecordingController::exportRecording() {
     ExportRecordingDialog dialog(m_bridge.history().info(), m_bridge.history().range(), &m_window);
     const QString path = dialog.exec() == QDialog::Accepted
-                             ? chooseExportFile(dialog.windowTitle(),
+                             ? chooseFileToSave(m_window, dialog.windowTitle(),
                                                 datedFileName({m_title.name()}) + kRecordingSuffix,
                                                 recordingFileFilters())
                              : QString();
@@ -216,8 +216,8 @@ void RecordingController::exportReport() {
     }
     recording::TimeRange range = m_bridge.history().range();
     range.from = std::clamp(info.extent->from, range.from, range.until);
-    const QString path = chooseExportFile(
-        tr("Export report"),
+    const QString path = chooseFileToSave(
+        m_window, tr("Export report"),
         datedFileName({m_title.name(), QStringLiteral("report")}) + QStringLiteral(".html"),
         {tr("HTML files (*.html)"), tr("All files (*)")});
     if (path.isEmpty()) {
@@ -226,8 +226,7 @@ void RecordingController::exportReport() {
     const recording::ReportLanguage language{
         QLocale().language() == QLocale::Chinese ? "zh-CN" : "en",
         [](const base::Phrase& phrase) { return translatePhrase(phrase).toStdString(); }};
-    runExport(path,
-              tr("Report exported. Only the owner can read the file (mode 0600): %1").arg(path),
+    runExport(path, tr("Report exported to %1").arg(path),
               [=](recording::StoreReader& store, const std::string& file) {
                   // The recording has grown while the dialog was open. With the earlier end, the
                   // report would omit the evidence of the active findings.
@@ -241,18 +240,6 @@ void RecordingController::exportReport() {
                                        file, recording::renderReport(info, *summary, language))
                                  : base::Error{summary.error()};
               });
-}
-
-QString RecordingController::chooseExportFile(const QString& title, const QString& name,
-                                              const QStringList& filters) {
-    QString path = chooseFileToSave(m_window, title, name, filters);
-    const QFileInfo source(QFile::decodeName(m_bridge.historyBridge().location().c_str()));
-    if (QFileInfo::exists(path) && QFileInfo(path) == source) {
-        ConfirmDialog::showError(m_window, title,
-                                 tr("Cannot export to %1: the file is currently open").arg(path));
-        return {};
-    }
-    return path;
 }
 
 void RecordingController::runExport(
@@ -288,8 +275,9 @@ void RecordingController::editSettings() {
     connect(&recorder, &RecordingBridge::historyCleared, &dialog, showStorage);
     if (dialog.exec() == QDialog::Accepted) {
         recorder.setPreferences(dialog.preferences());
-        if (m_persistent) {
-            recorder.preferences().save();
+        const QString error = m_persistent ? recorder.preferences().save() : QString();
+        if (!error.isEmpty()) {
+            ConfirmDialog::showError(m_window, tr("Cannot save the history settings"), error);
         }
     }
 }

@@ -51,9 +51,6 @@ private:
     void exportRecording();
     /// Writes the incident report of the visible time range.
     void exportReport();
-    /// Returns the path for an export, or an empty string if the user cancels or selects the
-    /// database that is open.
-    QString chooseExportFile(const QString& title, const QString& name, const QStringList& filters);
     /// Runs `write` with a separate reader in the background, and shows `success` or the error.
     void runExport(const QString& path, const QString& success,
                    std::function<base::Status(recording::StoreReader&, const std::string&)> write);

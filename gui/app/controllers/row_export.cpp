@@ -29,11 +29,10 @@ void exportRows(ExportTable rows, const QString& cluster, QWidget& window,
     TaskDialog::start(
         window, RowExport::tr("Exporting to %1…").arg(path), RowExport::tr("Export failed"),
         [rows = std::move(rows), path](const auto& progress) {
-            const QString error = saveTable(rows, path, [&progress](int percent) {
+            return saveTable(rows, path, [&progress](int percent) {
                 progress->percent = percent;
                 return !progress->isCanceled;
             });
-            return error.isEmpty() ? error : RowExport::tr("Cannot write %1: %2").arg(path, error);
         },
         [path, done = std::move(done)] { done(RowExport::tr("Table exported to %1").arg(path)); });
 }

@@ -3,13 +3,13 @@
 #include <QAction>
 #include <QApplication>
 #include <QMenu>
-#include <QSettings>
 #include <QSystemTrayIcon>
 #include <QWidget>
 #include <utility>
 
 #include "gui/models/status/cluster_headline.h"
 #include "gui/models/status/session_status.h"
+#include "gui/models/storage/settings_file.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -36,10 +36,10 @@ DesktopAlerts::DesktopAlerts(const ClusterHeadline& headline, const SessionStatu
       m_window(window),
       m_timer(this) {
     m_enabledAction.setChecked(!persistent ||
-                               QSettings().value(enabledSettingsKey(), true).toBool());
+                               SettingsFile::value(enabledSettingsKey(), true).toBool());
     connect(&m_enabledAction, &QAction::toggled, this, [this](bool on) {
         if (m_persistent) {
-            QSettings().setValue(enabledSettingsKey(), on);
+            SettingsFile::setValue(enabledSettingsKey(), on);
         }
     });
     connect(&m_notifier, &DesktopNotifier::activated, this, [this] { raiseWindow(m_notifiedId); });

@@ -31,6 +31,7 @@
 #include "gui/bridge/settings_mapping.h"
 #include "gui/lab/lab_window.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/models/storage/settings_file.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/compare/compare_page.h"
 #include "gui/pages/connect/connection_fields.h"
@@ -99,6 +100,8 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
             &WelcomePage::lessonsRequested);
     connect(&m_appearance, &WindowAppearance::restartRequested, this,
             &MainWindow::restartRequested);
+    connect(&SettingsFile::instance(), &SettingsFile::writeFailed, m_widgets.status,
+            &StatusLine::showTemporaryMessage);
     updateRecentClusters();
     refresh();
     m_layout.setSessionVisible(false);

@@ -2,7 +2,6 @@
 
 #include <QCursor>
 #include <QEventLoop>
-#include <QFile>
 #include <QTemporaryDir>
 #include <QTextStream>
 #include <QTimer>
@@ -16,7 +15,9 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/models/storage/files.h"
 #include "gui/pages/connect/connection_dialog.h"
+#include "gui/widgets/image_export.h"
 #include "gui/widgets/style/theme.h"
 
 namespace swimscope::gui {
@@ -31,10 +32,14 @@ constexpr std::chrono::milliseconds kRetryInterval{500};
 /// Limits the wait for the killed node to become suspect. After that, screenshots are taken anyway.
 constexpr int kMaxRetries = 40;
 
-void saveScreenshot(QWidget& widget, const QString& path) {
-    if (!widget.grab().save(path)) {
-        std::fprintf(stderr, "swimscope: Cannot write %s\n", qPrintable(path));
+void saveTourFile(const QString& path, const QByteArray& bytes) {
+    if (const QString error = writeFile(path, bytes); !error.isEmpty()) {
+        std::fprintf(stderr, "swimscope: %s\n", qPrintable(error));
     }
+}
+
+void saveScreenshot(QWidget& widget, const QString& path) {
+    saveTourFile(path, encodePng(widget.grab().toImage()));
 }
 
 /// Runs the event loop for `milliseconds`, then flushes pending layout and paint events before a
@@ -226,12 +231,7 @@ QString ScreenshotTour::summary(SessionBridge& bridge) {
 }
 
 void ScreenshotTour::finish() {
-    QFile file(m_directory.filePath(QStringLiteral("summary.txt")));
-    if (!file.open(QIODevice::WriteOnly | QIODevice::Truncate) ||
-        file.write(summary(m_bridge).toUtf8()) < 0 || !file.flush()) {
-        std::fprintf(stderr, "swimscope: Cannot write %s: %s\n", qPrintable(file.fileName()),
-                     qPrintable(file.errorString()));
-    }
+    saveTourFile(m_directory.filePath(QStringLiteral("summary.txt")), summary(m_bridge).toUtf8());
     std::printf("%s\n", qPrintable(m_directory.absolutePath()));
     std::fflush(stdout);
     m_window.close();

@@ -1,16 +1,15 @@
 #include "gui/app/window/window_appearance.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QMainWindow>
 #include <QScreen>
-#include <QSettings>
 #include <algorithm>
 
 #include "engine/base/redactor.h"
-#include "engine/platform/file.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_menus.h"
+#include "gui/models/storage/files.h"
+#include "gui/models/storage/settings_file.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/inspector/inspector.h"
@@ -31,13 +30,6 @@ constexpr int kColumnsVersion = 5;
 
 /// Space for the window frame, whose size is unknown until the window is shown.
 constexpr QSize kFrameAllowance(16, 48);
-
-/// Creates the settings file if necessary and sets mode 0600, which QSettings preserves. Returns
-/// false if that fails.
-bool restrictToOwner(const QSettings& settings) {
-    return QDir().mkpath(QFileInfo(settings.fileName()).path()) &&
-           !platform::createPrivateFile(QFile::encodeName(settings.fileName()).toStdString());
-}
 
 QStringList dropLinesWithKeys(QStringList lines) {
     lines.removeIf(
@@ -70,7 +62,7 @@ void WindowAppearance::addThemeMenu(WindowMenus& menus) {
             menu, label,
             [choice] {
                 ThemeNotifier::instance().apply(choice);
-                QSettings().setValue(QStringLiteral("theme"), themeChoiceName(choice));
+                SettingsFile::setValue(QStringLiteral("theme"), themeChoiceName(choice));
             },
             [choice] { return ThemeNotifier::instance().choice() == choice; });
     };
@@ -94,7 +86,7 @@ void WindowAppearance::addLanguageMenu(WindowMenus& menus) {
 
 void WindowAppearance::chooseLanguage(const QString& code) {
     m_language = code;
-    QSettings().setValue(QStringLiteral("language"), code);
+    SettingsFile::setValue(QStringLiteral("language"), code);
     if (m_translator.isCurrent(code)) {
         return;
     }
@@ -157,36 +149,35 @@ void WindowAppearance::restoreGeometry(const QByteArray& geometry) {
 
 void WindowAppearance::restore(SessionPages& pages) {
     NodesPane& nodes = pages.nodes();
-    const QSettings settings;
-    restrictToOwner(settings);
-    Zoom::instance().setPercent(settings.value(QStringLiteral("zoom"), 100).toInt());
-    restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
-    m_window.restoreState(settings.value(QStringLiteral("window/state")).toByteArray(),
+    restrictToOwner(QFileInfo(SettingsFile::path()));
+    Zoom::instance().setPercent(SettingsFile::value(QStringLiteral("zoom"), 100).toInt());
+    restoreGeometry(SettingsFile::value(QStringLiteral("window/geometry")).toByteArray());
+    m_window.restoreState(SettingsFile::value(QStringLiteral("window/state")).toByteArray(),
                           kLayoutVersion);
-    if (settings.value(QStringLiteral("nodes/version")).toInt() == kColumnsVersion) {
-        nodes.setColumnStates(settings.value(QStringLiteral("nodes/columns")).toMap());
+    if (SettingsFile::value(QStringLiteral("nodes/version")).toInt() == kColumnsVersion) {
+        nodes.setColumnStates(SettingsFile::value(QStringLiteral("nodes/columns")).toMap());
     }
-    nodes.setFilterHistory(settings.value(QStringLiteral("nodes/filters")).toStringList());
-    pages.inspector().restoreLayout(settings.value(QStringLiteral("window/inspector")).toMap());
-    pages.cluster().restoreLayout(settings.value(QStringLiteral("window/panes")).toMap());
+    nodes.setFilterHistory(SettingsFile::value(QStringLiteral("nodes/filters")).toStringList());
+    pages.inspector().restoreLayout(
+        SettingsFile::value(QStringLiteral("window/inspector")).toMap());
+    pages.cluster().restoreLayout(SettingsFile::value(QStringLiteral("window/panes")).toMap());
 }
 
 void WindowAppearance::save(SessionPages& pages) const {
     NodesPane& nodes = pages.nodes();
-    QSettings settings;
-    settings.setValue(QStringLiteral("window/geometry"), m_window.saveGeometry());
-    settings.setValue(QStringLiteral("window/state"), m_window.saveState(kLayoutVersion));
-    settings.setValue(QStringLiteral("nodes/version"), kColumnsVersion);
-    settings.setValue(QStringLiteral("nodes/columns"), nodes.columnStates());
-    settings.setValue(QStringLiteral("nodes/filters"), dropLinesWithKeys(nodes.filterHistory()));
-    settings.setValue(QStringLiteral("window/panes"), pages.cluster().saveLayout());
-    settings.setValue(QStringLiteral("window/inspector"), pages.inspector().saveLayout());
-    // Version 0.4.0 saved command lines, which can contain payloads.
-    settings.remove(QStringLiteral("console"));
-    restrictToOwner(settings);
-    settings.setValue(QStringLiteral("zoom"), zoomWithoutProjector());
-    settings.setValue(QStringLiteral("motion"),
-                      MotionSettings::preferenceName(MotionSettings::instance().preference()));
+    SettingsFile::change([&](QVariantMap& values) {
+        values["window/geometry"] = m_window.saveGeometry();
+        values["window/state"] = m_window.saveState(kLayoutVersion);
+        values["nodes/version"] = kColumnsVersion;
+        values["nodes/columns"] = nodes.columnStates();
+        values["nodes/filters"] = dropLinesWithKeys(nodes.filterHistory());
+        values["window/panes"] = pages.cluster().saveLayout();
+        values["window/inspector"] = pages.inspector().saveLayout();
+        values["zoom"] = zoomWithoutProjector();
+        values["motion"] = MotionSettings::preferenceName(MotionSettings::instance().preference());
+        // Version 0.4.0 saved command lines, which can contain payloads.
+        removeSettingsGroup(values, QStringLiteral("console"));
+    });
 }
 
 }  // namespace swimscope::gui

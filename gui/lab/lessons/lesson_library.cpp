@@ -3,13 +3,13 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSettings>
 #include <QStandardPaths>
 #include <utility>
 
 #include "engine/lab/lesson/lesson_reader.h"
 #include "engine/lab/limits.h"
 #include "gui/lab/picture/scene_labels.h"
+#include "gui/models/storage/settings_file.h"
 
 namespace swimscope::gui {
 
@@ -48,7 +48,7 @@ LibraryLesson readLessonFile(const QFileInfo& info) {
 LessonLibrary::LessonLibrary(const QString& userFolder, QObject* parent)
     : QObject(parent), m_userFolder(userFolder) {
     if (!m_userFolder.isEmpty()) {
-        m_doneIds = QSettings().value(kDoneLessonsKey).toStringList();
+        m_doneIds = SettingsFile::value(kDoneLessonsKey).toStringList();
     }
     const auto onChanged = [this] {
         reload();
@@ -78,10 +78,11 @@ void LessonLibrary::markDone(std::size_t index) {
     m_doneIds << m_lessons[index].id;
     if (!m_userFolder.isEmpty()) {
         // Keep the progress that another instance has saved in the meantime.
-        QSettings settings;
-        m_doneIds << settings.value(kDoneLessonsKey).toStringList();
-        m_doneIds.removeDuplicates();
-        settings.setValue(kDoneLessonsKey, m_doneIds);
+        SettingsFile::change([this](QVariantMap& values) {
+            m_doneIds << values.value(kDoneLessonsKey).toStringList();
+            m_doneIds.removeDuplicates();
+            values[kDoneLessonsKey] = m_doneIds;
+        });
     }
     Q_EMIT progressChanged();
 }

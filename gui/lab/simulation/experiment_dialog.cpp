@@ -7,6 +7,7 @@
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/experiment_plot.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/storage/files.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"

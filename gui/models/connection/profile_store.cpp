@@ -6,8 +6,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QSaveFile>
-#include <QSettings>
 #include <QUrl>
 #include <QUuid>
 #include <algorithm>
@@ -17,6 +15,8 @@
 #include "engine/session/settings/setting_table.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/storage/files.h"
+#include "gui/models/storage/settings_file.h"
 
 namespace swimscope::gui {
 
@@ -145,8 +145,6 @@ QString guessProfileName(const QByteArray& text) {
                           : QString::fromStdString(parsed);
 }
 
-constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
-
 QString readProfileFile(const QString& path, QByteArray& text) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
@@ -158,25 +156,8 @@ QString readProfileFile(const QString& path, QByteArray& text) {
     return text.size() > kMaxFileBytes ? ProfileStore::tr("file is too large") : QString();
 }
 
-bool saveOwnerOnly(QSaveFile& file, const QByteArray& text) {
-    if (!file.open(QIODevice::WriteOnly)) {
-        return false;
-    }
-    if (!file.setPermissions(kOwnerOnly)) {
-        return false;
-    }
-    if (file.write(text) != text.size()) {
-        return false;
-    }
-    return file.commit();
-}
-
-QString writeProfileFile(const QString& path, const QByteArray& text) {
-    QSaveFile file(path);
-    if (!saveOwnerOnly(file, text)) {
-        return ProfileStore::tr("Cannot write %1: %2").arg(path, file.errorString());
-    }
-    return {};
+QString writeProfileFile(const QString& path, const ClusterProfile& profile) {
+    return writeFile(path, profileToJson(profile), base::NewFileMode::Private);
 }
 
 /// Percent-encodes the ID, which can be any file name, because QSettings interprets backslashes.
@@ -357,7 +338,7 @@ ProfileStore::ProfileStore(QString directory, QObject* parent)
 }
 
 QString ProfileStore::defaultDirectory() {
-    return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("profiles"));
+    return QFileInfo(SettingsFile::path()).dir().filePath(QStringLiteral("profiles"));
 }
 
 const ClusterProfile* ProfileStore::find(const QString& id) const {
@@ -389,10 +370,7 @@ void ProfileStore::reload() {
     const QFileInfoList files =
         QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
     for (const QFileInfo& file : files.mid(0, kMaxProfiles)) {
-        // The target of a link is outside the store, and other users may need to read it.
-        if (!file.isSymLink()) {
-            QFile::setPermissions(file.filePath(), file.permissions() & kOwnerOnly);
-        }
+        restrictToOwner(file);
         QByteArray text;
         QString error = readProfileFile(file.filePath(), text);
         ClusterProfile profile = error.isEmpty() ? profileFromJson(text, error) : ClusterProfile{};
@@ -405,9 +383,9 @@ void ProfileStore::reload() {
         }
         profile.id = file.completeBaseName();
         profile.settings.approvedCommand =
-            QSettings().value(approvalKey(profile.id)).toString().toStdString();
+            SettingsFile::value(approvalKey(profile.id)).toString().toStdString();
         dropUnapprovedRaftUrl(profile.settings,
-                              QSettings().value(raftUrlKey(profile.id)).toString());
+                              SettingsFile::value(raftUrlKey(profile.id)).toString());
         m_profiles << profile;
     }
     std::sort(m_profiles.begin(), m_profiles.end(),
@@ -448,25 +426,25 @@ QString ProfileStore::save(ClusterProfile& profile) {
         profile.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     }
     profile.settings.clearKeys();
-    error = writeProfileFile(profilePath(profile.id), profileToJson(profile));
+    error = writeProfileFile(profilePath(profile.id), profile);
     if (!error.isEmpty()) {
         if (isNew) {
             profile.id.clear();
         }
         return error;
     }
-    if (profile.settings.hasRaftUrl()) {
-        QSettings().setValue(raftUrlKey(profile.id),
-                             QString::fromStdString(profile.settings.raftApi));
-    } else {
-        QSettings().remove(raftUrlKey(profile.id));
-    }
-    if (profile.settings.remoteCommand().empty() || profile.settings.needsApproval()) {
-        QSettings().remove(approvalKey(profile.id));
-    } else {
-        QSettings().setValue(approvalKey(profile.id),
-                             QString::fromStdString(profile.settings.remoteCommand()));
-    }
+    // The profile is saved even if this fails. The user must then approve these values again.
+    SettingsFile::change([&profile](QVariantMap& values) {
+        const ConnectionSettings& settings = profile.settings;
+        values.remove(raftUrlKey(profile.id));
+        values.remove(approvalKey(profile.id));
+        if (settings.hasRaftUrl()) {
+            values[raftUrlKey(profile.id)] = QString::fromStdString(settings.raftApi);
+        }
+        if (!settings.remoteCommand().empty() && !settings.needsApproval()) {
+            values[approvalKey(profile.id)] = QString::fromStdString(settings.remoteCommand());
+        }
+    });
     reload();
     return {};
 }
@@ -474,7 +452,7 @@ QString ProfileStore::save(ClusterProfile& profile) {
 void ProfileStore::approveCommand(const QString& id, const QString& command) {
     if (const ClusterProfile* profile = find(id);
         profile != nullptr && profile->settings.remoteCommand() == command.toStdString()) {
-        QSettings().setValue(approvalKey(id), command);
+        SettingsFile::setValue(approvalKey(id), command);
         reload();
     }
 }
@@ -507,11 +485,11 @@ void ProfileStore::saveJoinConsent(const ClusterProfile& profile, const JoinCons
     if (consent.ackPayload) {
         stored.insert("ackPayload", toByteArray(*consent.ackPayload));
     }
-    QSettings().setValue(joinConsentKey(profile.id), stored);
+    SettingsFile::setValue(joinConsentKey(profile.id), stored);
 }
 
 std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& profile) const {
-    const QVariantMap stored = QSettings().value(joinConsentKey(profile.id)).toMap();
+    const QVariantMap stored = SettingsFile::value(joinConsentKey(profile.id)).toMap();
     if (stored.value("target").toByteArray() != digestJoinTarget(profile.settings)) {
         return std::nullopt;
     }
@@ -537,7 +515,7 @@ std::optional<JoinConsent> ProfileStore::findJoinConsent(const ClusterProfile& p
 
 void ProfileStore::removeJoinConsent(const QString& id) {
     if (find(id) != nullptr) {
-        QSettings().remove(joinConsentKey(id));
+        SettingsFile::remove(joinConsentKey(id));
     }
 }
 
@@ -562,9 +540,11 @@ QString ProfileStore::remove(const QString& id) {
     if (!file.remove()) {
         return tr("Cannot delete %1: %2").arg(file.fileName(), file.errorString());
     }
-    QSettings().remove(approvalKey(id));
-    QSettings().remove(raftUrlKey(id));
-    removeJoinConsent(id);
+    SettingsFile::change([&id](QVariantMap& values) {
+        values.remove(approvalKey(id));
+        values.remove(raftUrlKey(id));
+        values.remove(joinConsentKey(id));
+    });
     reload();
     return {};
 }
@@ -585,7 +565,7 @@ QString ProfileStore::importFile(const QString& path, QString& newId) {
 
 QString ProfileStore::exportFile(const QString& id, const QString& path) const {
     const ClusterProfile* profile = find(id);
-    return profile ? writeProfileFile(path, profileToJson(*profile)) : tr("Profile not found");
+    return profile ? writeProfileFile(path, *profile) : tr("Profile not found");
 }
 
 QString ProfileStore::profilePath(const QString& id) const {

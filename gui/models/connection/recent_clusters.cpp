@@ -1,13 +1,13 @@
 #include "gui/models/connection/recent_clusters.h"
 
 #include <QLocale>
-#include <QSettings>
 #include <algorithm>
 
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/models/storage/settings_file.h"
 
 namespace swimscope::gui {
 
@@ -15,8 +15,9 @@ namespace {
 
 constexpr qsizetype kMaxRecent = 12;
 
-QString settingsKey(const char* name) {
-    return QLatin1String(name);
+/// Returns the key of a field in the layout of a QSettings array, which counts from 1.
+QString recentKey(int index, const char* field) {
+    return QStringLiteral("recent/%1/%2").arg(index + 1).arg(QLatin1String(field));
 }
 
 void copyProfileFields(RecentCluster& recent, const ClusterProfile& profile) {
@@ -100,50 +101,46 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
 
 void RecentClusters::restore() {
     m_recent.clear();
-    QSettings settings;
-    const int count = settings.beginReadArray(settingsKey("recent"));
+    const int count = SettingsFile::value(QStringLiteral("recent/size")).toInt();
     for (int i = 0; i < std::min<int>(count, kMaxRecent); ++i) {
-        settings.setArrayIndex(i);
         RecentCluster recent;
-        recent.profile = settings.value(settingsKey("profile")).toString();
-        if (const qint64 at = settings.value(settingsKey("at")).toLongLong(); at != 0) {
+        recent.profile = SettingsFile::value(recentKey(i, "profile")).toString();
+        if (const qint64 at = SettingsFile::value(recentKey(i, "at")).toLongLong(); at != 0) {
             recent.lastUsedAt = base::fromUnixMilliseconds(at);
         }
         QString error;
         const ClusterProfile stored =
-            profileFromJson(settings.value(settingsKey("settings")).toByteArray(), error);
+            profileFromJson(SettingsFile::value(recentKey(i, "settings")).toByteArray(), error);
         recent.name = stored.name;
         recent.settings = stored.settings;
-        if (settings.value(settingsKey("commandApproved")).toBool()) {
+        if (SettingsFile::value(recentKey(i, "commandApproved")).toBool()) {
             recent.settings.approveCommand();
         }
         if (error.isEmpty()) {
             m_recent << recent;
         }
     }
-    settings.endArray();
     Q_EMIT changed();
 }
 
 void RecentClusters::save() const {
-    QSettings settings;
-    settings.remove(settingsKey("recent"));
     QList<RecentCluster> storable = m_recent;
     storable.removeIf([](const RecentCluster& recent) { return hasMisplacedKey(recent.settings); });
-    settings.beginWriteArray(settingsKey("recent"), static_cast<int>(storable.size()));
-    for (int i = 0; i < storable.size(); ++i) {
-        settings.setArrayIndex(i);
-        const RecentCluster& recent = storable[i];
-        settings.setValue(settingsKey("profile"), recent.profile);
-        const qint64 at = recent.lastUsedAt ? base::toUnixMilliseconds(*recent.lastUsedAt) : 0;
-        settings.setValue(settingsKey("at"), at);
-        ClusterProfile stored;
-        stored.name = recent.name;
-        stored.settings = recent.settings;
-        settings.setValue(settingsKey("settings"), profileToJson(stored));
-        settings.setValue(settingsKey("commandApproved"), !recent.settings.needsApproval());
-    }
-    settings.endArray();
+    SettingsFile::change([&storable](QVariantMap& values) {
+        removeSettingsGroup(values, QStringLiteral("recent"));
+        values[QStringLiteral("recent/size")] = storable.size();
+        for (int i = 0; i < storable.size(); ++i) {
+            const RecentCluster& recent = storable[i];
+            values[recentKey(i, "profile")] = recent.profile;
+            const qint64 at = recent.lastUsedAt ? base::toUnixMilliseconds(*recent.lastUsedAt) : 0;
+            values[recentKey(i, "at")] = at;
+            ClusterProfile stored;
+            stored.name = recent.name;
+            stored.settings = recent.settings;
+            values[recentKey(i, "settings")] = profileToJson(stored);
+            values[recentKey(i, "commandApproved")] = !recent.settings.needsApproval();
+        }
+    });
 }
 
 QString formatTimeAgo(std::optional<base::WallTime> time, base::WallTime now) {

@@ -36,7 +36,7 @@ public:
     /// Returns all saved profiles, with recently used ones first.
     QList<RecentCluster> savedClusters() const;
     void add(const QString& profile, const ConnectionSettings& settings, base::WallTime now);
-    /// Loads the list from QSettings, or saves it there. Keys are never included.
+    /// Loads the list from the SettingsFile, or saves it there. Keys are never included.
     void restore();
     void save() const;
 

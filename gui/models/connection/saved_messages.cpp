@@ -5,8 +5,6 @@
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
-#include <QSettings>
 #include <algorithm>
 #include <optional>
 
@@ -14,6 +12,8 @@
 #include "engine/app_protocols/nested_fields.h"
 #include "engine/base/redactor.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/storage/files.h"
+#include "gui/models/storage/settings_file.h"
 
 namespace swimscope::gui {
 namespace {
@@ -69,7 +69,7 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
 }  // namespace
 
 QString SavedMessages::defaultDirectory() {
-    return QFileInfo(QSettings().fileName()).dir().filePath(QStringLiteral("messages"));
+    return QFileInfo(SettingsFile::path()).dir().filePath(QStringLiteral("messages"));
 }
 
 QString SavedMessages::checkMessage(const OutgoingMessage& message) {
@@ -133,14 +133,7 @@ QString SavedMessages::save(const SavedMessage& saved) const {
             .arg(path);
     }
     QDir().mkpath(m_directory);
-    QSaveFile file(path);
-    const QByteArray text = encodeSavedMessage(saved);
-    const bool isPrivate = file.open(QIODevice::WriteOnly) &&
-                           file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-    if (!isPrivate || file.write(text) != text.size() || !file.commit()) {
-        return tr("Cannot write %1: %2").arg(path, file.errorString());
-    }
-    return {};
+    return writeFile(path, encodeSavedMessage(saved), base::NewFileMode::Private);
 }
 
 QString SavedMessages::rename(const QString& name, const QString& newName) const {

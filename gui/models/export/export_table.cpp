@@ -1,15 +1,16 @@
 #include "gui/models/export/export_table.h"
 
 #include <QBuffer>
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <algorithm>
 
 #include "engine/base/redactor.h"
 #include "engine/json/json.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
+#include "gui/models/storage/files.h"
 
 namespace swimscope::gui {
 
@@ -207,24 +208,25 @@ QString toJson(const ExportTable& table) {
 
 QString saveTable(const ExportTable& table, const QString& path,
                   const std::function<bool(int percent)>& onProgress) {
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly)) {
-        return file.errorString();
-    }
+    bool isCanceled = false;
     ExportTable tracked = table;
     tracked.row = [&](qsizetype at) {
         if (onProgress && !onProgress(static_cast<int>(100 * at / table.count))) {
-            file.cancelWriting();
-            return QVariantList();
+            isCanceled = true;
         }
-        return table.row(at);
+        return isCanceled ? QVariantList() : table.row(at);
     };
+    QBuffer buffer;
+    buffer.open(QIODevice::WriteOnly);
     if (path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive)) {
-        writeJson(tracked, file);
+        writeJson(tracked, buffer);
     } else {
-        writeCsv(tracked, file);
+        writeCsv(tracked, buffer);
     }
-    return file.commit() ? QString() : file.errorString();
+    if (isCanceled) {
+        return QCoreApplication::translate("ExportTable", "The export was canceled");
+    }
+    return writeFile(path, buffer.data());
 }
 
 }  // namespace swimscope::gui

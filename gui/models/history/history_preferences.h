@@ -1,5 +1,7 @@
 #pragma once
 
+#include <QString>
+
 namespace swimscope::gui {
 
 /// The user's settings for the recording of live sessions.
@@ -15,9 +17,10 @@ struct HistoryPreferences {
     int megabytes = 500;
     bool includePayloads = false;
 
-    /// Reads the preferences from QSettings. Invalid values are replaced by the defaults.
+    /// Reads the preferences from the SettingsFile. Invalid values are replaced by the defaults.
     static HistoryPreferences load();
-    void save() const;
+    /// Returns a translated error, or an empty string.
+    QString save() const;
 
     bool operator==(const HistoryPreferences&) const = default;
 };

@@ -14,6 +14,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"
+#include "gui/models/storage/files.h"
 #include "gui/pages/payload_view.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/state_glyph.h"

@@ -7,7 +7,10 @@
 #include <sstream>
 
 #include <gtest/gtest.h>
+#include <sys/stat.h>
 #include <unistd.h>
+
+#include "tests/support/file_size_limit.h"
 
 namespace swimscope::logging {
 namespace {
@@ -68,13 +71,27 @@ TEST_F(LogTest, EscapesText) {
     EXPECT_TRUE(recentLines().ends_with("test: a\\x0ab\\x1b[2J {} %v\n")) << recentLines();
 }
 
-TEST_F(LogTest, AppendsToPrivateFileInsteadOfStderr) {
+TEST_F(LogTest, AppendsToAFileAndKeepsItsMode) {
     std::ofstream(m_file) << "earlier\n";
     fs::permissions(m_file, fs::perms::all);
     EXPECT_EQ(captureStderr({1, m_file}), "");
     EXPECT_TRUE(readFile().starts_with("earlier\n"));
     EXPECT_TRUE(readFile().ends_with("test: summary\n"));
+    EXPECT_EQ(fs::status(m_file).permissions(), fs::perms::all);
+}
+
+TEST_F(LogTest, CreatesAPrivateFile) {
+    captureStderr({0, m_file});
     EXPECT_EQ(fs::status(m_file).permissions(), fs::perms::owner_read | fs::perms::owner_write);
+}
+
+TEST_F(LogTest, ReportsAFullDiskAndKeepsEarlierLines) {
+    const std::string earlier(1000, 'x');
+    std::ofstream(m_file) << earlier;
+    const std::string errors =
+        test::withFileSizeLimit(earlier.size() + 5, [&] { return captureStderr({0, m_file}); });
+    EXPECT_NE(errors.find(m_file), std::string::npos) << errors;
+    EXPECT_TRUE(readFile().starts_with(earlier));
 }
 
 TEST_F(LogTest, RotatesFullFile) {
@@ -90,8 +107,9 @@ TEST_F(LogTest, RejectsUnusablePath) {
     const std::string missing = m_directory / "missing" / "x.log";
     EXPECT_EQ(configure({0, missing}).error().text(),
               "Cannot open log file " + missing + ": No such file or directory");
-    EXPECT_EQ(configure({0, "/dev/null"}).error().text(),
-              "Cannot open log file /dev/null: not a regular file");
+    ASSERT_EQ(::mkfifo(m_file.c_str(), 0600), 0);
+    EXPECT_EQ(configure({0, m_file}).error().text(),
+              "Cannot open log file " + m_file + ": not a regular file");
 }
 
 [[noreturn]] void logToUnreadPipeAndExit() {

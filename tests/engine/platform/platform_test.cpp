@@ -39,7 +39,7 @@ TEST(File, IsSyncedBeforeTheRenameAndItsFolderAfterward) {
         calls += std::filesystem::is_directory("/dev/fd/" + std::to_string(fd)) ? "folder" : "file";
         calls += std::filesystem::is_empty(path) ? " before, " : " after";
     };
-    EXPECT_FALSE(replacePrivateFile(path, "new"));
+    EXPECT_FALSE(writeFile(path, "new", NewFileMode::Private));
     onFsync = nullptr;
     std::filesystem::remove(path);
     EXPECT_EQ(calls, "file before, folder after");
@@ -81,21 +81,6 @@ TEST(ChildProcess, StopsDescendantsWithoutAControllingTerminal) {
     };
     // EXPECT_EXIT forks, so the test program keeps its own session.
     EXPECT_EXIT(::_exit(stopsDescendant() ? 0 : 1), testing::ExitedWithCode(0), "");
-}
-
-TEST(File, ReplacementIsPrivateAndLeavesNoTemporaryFile) {
-    namespace fs = std::filesystem;
-    const fs::path folder = testing::TempDir() + "platform_test-" + std::to_string(processId());
-    fs::create_directories(folder / "directory");
-    EXPECT_FALSE(replacePrivateFile(folder / "file", "old contents"));
-    EXPECT_FALSE(replacePrivateFile(folder / "file", "new"));
-    EXPECT_EQ(replacePrivateFile(folder / "directory", "new"), std::errc::is_a_directory);
-    std::string text;
-    EXPECT_FALSE(readFile(folder / "file", 3, text));
-    EXPECT_EQ(text, "new");
-    EXPECT_EQ(fs::status(folder / "file").permissions(),
-              fs::perms::owner_read | fs::perms::owner_write);
-    EXPECT_EQ(fs::remove_all(folder), 3u);
 }
 
 TEST(Network, DualStackSocketExchangesPacketsOverIpv4AndIpv6) {

@@ -10,9 +10,9 @@
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/new_lab_dialog.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/storage/files.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/charts/time_slider.h"
-#include "gui/widgets/file_dialogs.h"
 #include "tests/gui/lab/lab_fixture.h"
 #include "tests/gui/support/test_program.h"
 

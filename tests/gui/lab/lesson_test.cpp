@@ -5,7 +5,7 @@
 #include <QTemporaryDir>
 
 #include "gui/lab/picture/scene_labels.h"
-#include "gui/widgets/file_dialogs.h"
+#include "gui/models/storage/files.h"
 #include "tests/gui/lab/lab_fixture.h"
 #include "tests/gui/support/test_program.h"
 

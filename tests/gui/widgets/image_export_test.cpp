@@ -9,6 +9,8 @@
 #include <future>
 
 #include "tests/gui/support/test_program.h"
+#include "tests/support/file_size_limit.h"
+#include "tests/support/scratch_folder.h"
 
 namespace {
 
@@ -33,6 +35,18 @@ private Q_SLOTS:
         const QSvgRenderer read(svg);
         QVERIFY(read.isValid());
         QCOMPARE(read.viewBox(), QRect(0, 0, 200, 80));
+    }
+
+    void fullDiskKeepsAnEarlierImage() {
+        const swimscope::test::ScratchFolder folder;
+        QLabel label(QStringLiteral("n-07 suspect"));
+        label.resize(200, 80);
+        for (const char* name : {"a.png", "a.svg"}) {
+            const auto save = swimscope::gui::prepareImageExport(
+                label, QString::fromStdString(folder.write(name, "earlier")));
+            QVERIFY(swimscope::test::withFileSizeLimit(20, save).contains("the disk is full"));
+            QCOMPARE(folder.read(name), "earlier");
+        }
     }
 
     void reportsErrors() {

@@ -2,6 +2,7 @@
 
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <random>
 #include <set>
@@ -13,6 +14,7 @@
 #include "engine/cli/commands/poll_program.h"
 #include "engine/recording/store/store_writer.h"
 #include "tests/engine/cli/json_lines.h"
+#include "tests/support/file_size_limit.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace swimscope::cli {
@@ -106,6 +108,48 @@ TEST_F(RecordingProgram, ReportCoversTheRequestedRange) {
     EXPECT_EQ(replay({file}), 0) << "the recording is intact";
     EXPECT_EQ(report({folder + "/a.html"}), 1);
     EXPECT_TRUE(has(errors, "not a Swimscope recording")) << errors;
+}
+
+TEST_F(RecordingProgram, FullDiskKeepsAnEarlierReport) {
+    recordTwoSessions();
+    const std::string html = folder + "/a.html";
+    std::ofstream(html) << "earlier";
+    // The open reader has created the files that SQLite needs.
+    const auto reader = recording::StoreReader::open(file);
+    EXPECT_EQ(test::withFileSizeLimit(1000, [&] { return report({file, "-o", html}); }), 1);
+    EXPECT_TRUE(has(errors, "Cannot write " + html + ": the disk is full")) << errors;
+    EXPECT_EQ(*base::readFile(html, 100), "earlier");
+}
+
+TEST_F(RecordingProgram, NoOutputOverwritesARecordingOrACapture) {
+    recordTwoSessions();
+    const std::string other = folder + "/other";
+    std::filesystem::copy_file(file, other);
+    std::filesystem::create_symlink(other, folder + "/link");
+    const std::string pcap = folder + "/packets";
+    std::ofstream(pcap) << "\xd4\xc3\xb2\xa1";
+    const std::string before = *base::readFile(other, 10'000'000);
+    for (const char* option : {"--output", "--log-file"}) {
+        for (const std::string& path : {other, folder + "/link", file + "-wal", pcap}) {
+            EXPECT_NE(report({file, option, path}), 0) << option << ' ' << path;
+            EXPECT_TRUE(has(errors, path)) << errors;
+        }
+    }
+    EXPECT_EQ(*base::readFile(other, 10'000'000), before);
+    EXPECT_EQ(std::filesystem::file_size(pcap), 4U);
+}
+
+TEST_F(RecordingProgram, LogFileIsNotAnotherFileOfTheCommand) {
+    const std::string keys = folder + "/keys";
+    std::ofstream(keys) << "AAECAwQFBgcICQoLDA0ODw==";
+    for (const auto& [option, name] : {std::pair("--key-file", "keys"), {"--record", "new"}}) {
+        const auto parsed = parsePollOptions(
+            PollSubcommand::Status,
+            {"127.0.0.1", option, folder + "/" + name, "--log-file", folder + "/./" + name},
+            std::nullopt);
+        EXPECT_TRUE(has(parsed.error, "Invalid --log-file")) << option << parsed.error;
+    }
+    EXPECT_FALSE(std::filesystem::exists(folder + "/new"));
 }
 
 TEST_F(RecordingProgram, StatusFailsAtTheStartIfItCannotRecord) {

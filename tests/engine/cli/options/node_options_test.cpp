@@ -47,7 +47,7 @@ TEST(NodeOptions, ParsesAllSettings) {
 
 TEST(NodeOptions, OutputOptionsAloneStartNoNode) {
     const options::Arguments outputOptions{"-v",     "-vv",       "--verbose",
-                                           "--json", "--packets", "--log-file=/dev/null"};
+                                           "--json", "--packets", "--log-file=/nonexistent/log"};
     for (unsigned subset = 0; subset < 1u << outputOptions.size(); ++subset) {
         options::Arguments arguments;
         for (std::size_t i = 0; i < outputOptions.size(); ++i) {

@@ -427,7 +427,6 @@ TEST_F(Store, ExportContainsOnlyTheSegmentsOfTheRange) {
     recordSegments(4);
     fs::create_directory(folder + "/out");
     const std::string exported = folder + "/out/export.swimscope";
-    std::ofstream(exported) << "previous contents";
     ASSERT_EQ(reasonOf(openReader()->exportRange(between(10min, 25min), exported)), "");
     EXPECT_EQ(fs::status(exported).permissions(), kOwnerOnly);
     EXPECT_EQ(std::distance(fs::directory_iterator(folder + "/out"), {}), 1);
@@ -470,6 +469,26 @@ TEST_F(Store, ExportOmitsLaterEvidenceAndAdvice) {
 TEST_F(Store, LastStateHasResolvedFindingsOfAnyAge) {
     recordSegments(3);
     EXPECT_EQ(valueOf(openReader()->readLastState()).findings.size(), 4U);
+}
+
+TEST_F(Store, ExportReplacesAnEarlierOneOnlyOnSuccess) {
+    recordSegments(2);
+    const auto reader = openReader();
+    const std::string earlier = folder + "/earlier";
+    const std::string link = folder + "/link";
+    ASSERT_EQ(reasonOf(reader->exportRange(between(1min, 2min), earlier)), "");
+    fs::permissions(earlier, kOwnerOnly | fs::perms::group_read);
+    fs::create_symlink(earlier, link);
+    const std::string before = contentsOf(earlier);
+    const auto exportAll = [&] { return reasonOf(reader->exportRange(kAllTime, link)); };
+    EXPECT_EQ(test::withFileSizeLimit(100'000, exportAll),
+              "the disk is full or a quota is exceeded");
+    EXPECT_TRUE(contentsOf(earlier) == before);
+
+    EXPECT_EQ(exportAll(), "");
+    EXPECT_GT(contentsOf(earlier).size(), before.size());
+    EXPECT_TRUE(fs::is_symlink(link));
+    EXPECT_EQ(fs::status(earlier).permissions(), kOwnerOnly | fs::perms::group_read);
 }
 
 TEST_F(Store, ExportRefusesAnEmptyRangeAndAnOpenDatabase) {

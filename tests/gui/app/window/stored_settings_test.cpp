@@ -4,6 +4,7 @@
 #include <QSettings>
 
 #include "gui/models/connection/recent_clusters.h"
+#include "gui/models/storage/settings_file.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -72,8 +73,7 @@ private Q_SLOTS:
         ClusterProfile profile = makeDefaultProfile();
         profile.name = "production";
         QCOMPARE(fixture.profiles->save(profile), QString());
-        QSettings().setValue("theme", "dark");
-        QSettings().sync();
+        QCOMPARE(SettingsFile::setValue("theme", "dark"), QString());
         const QStringList paths{QSettings().fileName(),
                                 ProfileStore::defaultDirectory() + '/' + profile.id + ".json"};
         fixture.close();

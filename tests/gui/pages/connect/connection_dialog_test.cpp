@@ -8,9 +8,9 @@
 #include <QToolButton>
 
 #include "gui/models/connection/key_store.h"
+#include "gui/models/storage/files.h"
 #include "gui/pages/connect/mode_selector.h"
 #include "gui/pages/connect/profile_list.h"
-#include "gui/widgets/file_dialogs.h"
 #include "tests/gui/support/fake_keyring.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
