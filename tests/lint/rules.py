@@ -155,6 +155,29 @@ CHANGE_EVENT = re.compile(r"\bchangeEvent\b")
 OPENED_BY_ASIO = re.compile(r"\basync_accept\b|\.accept\(|\.open\([^,;]*\b(?:protocol|v4|v6)\(\)")
 CONNECTED_BY_ASIO = re.compile(r"\basync_connect\b")
 
+# The ways to write a file, or to change its mode, that bypass base::writeFile().
+OWN_FILE_WRITE = re.compile(
+    r"\b(?:QSaveFile|QImageWriter|QPdfWriter|ofstream|fstream|setFileName|setPermissions|copy_file"
+    r"|fopen|freopen|QFile::copy|platform::(?:writeFile|FileReplacement))\b(?!>\n)"
+    r"|(?<!const )\bQSettings\b(?!::|>\n)"
+    r"|(?<![bB]uffer)(?:\.|->)open\([^;]*\b(?:WriteOnly|ReadWrite|Append|NewOnly)\b"
+    r"|(?i:image|pixmap|grab)\w*(?:\(\))?(?:\.|->)save\((?!&)")
+FILE_WRITERS = {
+    "engine/base/output_file.cpp": "platform::writeFile",
+    # Opens only the null device.
+    "engine/cli/terminal/line_editor.cpp": "fopen",
+    # SQLite writes the temporary file.
+    "engine/recording/store/export.cpp": "platform::FileReplacement",
+    "gui/models/storage/files.cpp": "setPermissions",
+    # Only reads.
+    "gui/models/storage/settings_file.cpp": "QSettings",
+}
+# A device as the value of an output option, or as the argument of a function that writes a path.
+WRITTEN_DEVICE = re.compile(
+    r"(?:--(?:log-file|output|record|screenshot)\b|\"-o\"|\bhistory\.folder\b"
+    r"|\b(?:configure|exportRange|exportFile|(?:write|save|create)[A-Z]\w*|symlink\w*|link"
+    r"|create_symlink)\()[^;\n>]*/dev/(?!shm/)")
+
 # Concatenated so that this file does not violate the rule.
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
@@ -356,6 +379,25 @@ def close_on_exec_sockets(tree):
             found += source.matches(CONNECTED_BY_ASIO, source.code)
         for line, _ in found:
             yield Violation(source.path, line, "open it with engine/net/open_socket.h")
+
+
+def one_file_writer(tree):
+    """Whole files are written by base::writeFile(), which keeps the old file after a failure."""
+    for source in tree.engine() + tree.gui():
+        if source.layer in ("platform", "examples"):
+            continue
+        for line, match in source.matches(OWN_FILE_WRITE, source.code):
+            if match[0] != FILE_WRITERS.get(source.path):
+                yield Violation(source.path, line,
+                                f"use writeFile() or SettingsFile instead of '{match[0]}'")
+
+
+def no_devices_as_test_output(tree):
+    """A test that runs as root could change or replace a device that it passes as an output."""
+    for source in tree.tests():
+        if not source.path.startswith("tests/lint/"):
+            for line, _ in source.matches(WRITTEN_DEVICE, source.text):
+                yield Violation(source.path, line, "use a pipe or a socket in a scratch folder")
 
 
 def no_work_markers(tree):
@@ -569,4 +611,5 @@ RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_messages, cli_wordings, security_tests, no_dense_statements, concise_advice]
+         options_in_messages, cli_wordings, security_tests, no_dense_statements, concise_advice,
+         one_file_writer, no_devices_as_test_output]

@@ -233,6 +233,23 @@ class FileRules(RuleTest):
         self.assertPasses(rules.close_on_exec_sockets, "engine/net/a.cpp",
                           "openSocket(socket, to.protocol()); socket.async_connect(to, then);")
 
+    def test_files_are_written_by_one_function(self):
+        for text in ["QSaveFile file(path);", "std::ofstream(path) << text;", "image.save(path);",
+                     "widget.grab().save(path);", "file.open(QIODevice::WriteOnly);",
+                     "QSettings().setValue(key, 1);", "platform::writeFile(path, text, mode);"]:
+            self.assertViolates(rules.one_file_writer, "gui/pages/a.cpp", text)
+        for text in ["#include <fstream>\n", "buffer.open(QIODevice::WriteOnly);", "painter.save();",
+                     'image.save(&buffer, "PNG");', "const QSettings settings(file, format);",
+                     "std::ifstream(path) >> text;", "writeFile(path, bytes);"]:
+            self.assertPasses(rules.one_file_writer, "gui/pages/a.cpp", text)
+
+    def test_devices_are_not_outputs_of_tests(self):
+        for text in ['configure({0, "/dev/null"});', 'run({"--log-file=/dev/null"});',
+                     'report({file, "-o", "/dev/full"});', 'writeFile("/dev/full", text);']:
+            self.assertViolates(rules.no_devices_as_test_output, "tests/engine/a_test.cpp", text)
+        for text in ['readError("/dev/zero");', '::open("/dev/full", O_WRONLY);']:
+            self.assertPasses(rules.no_devices_as_test_output, "tests/engine/a_test.cpp", text)
+
     def test_work_markers_are_rejected(self):
         for mark in ["TO" + "DO", "FIX" + "ME"]:
             self.assertViolates(rules.no_work_markers, "engine/swim/a.cpp", f"// {mark}: later")
