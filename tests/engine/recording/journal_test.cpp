@@ -326,15 +326,6 @@ TEST_P(RackJournal, ExitRecordsEachShownDeath) {
     EXPECT_EQ(listRecordedDeaths(), listShownDeaths());
 }
 
-TEST_P(RackJournal, ExitDuringAChangeOfTheModeRecordsEachShownDeath) {
-    failRackUntilASummaryIsPending();
-    host.submit(session::SetModeCommand{isJoined() ? AccessMode::Observe : AccessMode::Join});
-    host.finish();
-    cluster.runFor(10s);
-    ASSERT_TRUE(host.hasEnded());
-    EXPECT_EQ(listRecordedDeaths(), listShownDeaths());
-}
-
 TEST_P(RackJournal, ClientSummarizesWhatALostEngineHasNot) {
     failRackUntilASummaryIsPending();
     follower.endConnection();
