@@ -2,6 +2,7 @@
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,13 +12,13 @@
 #include "engine/io/task.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
-#include "engine/poller/fallback_nodes.h"
 #include "engine/poller/fetch/view_budget.h"
 #include "engine/poller/key_backoff.h"
 #include "engine/poller/known_members.h"
 #include "engine/poller/options.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
 #include "engine/poller/probe/pairing_policy.h"
+#include "engine/poller/saved_nodes.h"
 #include "engine/poller/sender.h"
 #include "engine/poller/traffic_budget.h"
 #include "engine/poller/waiter_table.h"
@@ -117,7 +118,9 @@ struct PollerContext {
     KnownMembers knownMembers;
     ViewBudget viewBudget;
     LocalNodeSource localNode;
-    FallbackNodes fallback;
+    SavedNodes savedNodes;
+    /// The addresses of the last successful lookup of each host name and port of a poll.
+    std::map<std::pair<std::string, std::uint16_t>, std::vector<base::Endpoint>> resolvedHosts;
     /// The members of Poller::pingFirst() that have not been pinged yet.
     std::deque<std::string> priorityTargets;
     /// See Poller::setPingsAfterFailedPolls().

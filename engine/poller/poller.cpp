@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/seed.h"
 #include "engine/poller/doctor/endpoint_checker.h"
 #include "engine/poller/fetch/poll_activity.h"
 #include "engine/poller/gossip/app_query_activity.h"
@@ -186,8 +187,24 @@ void Poller::restrictPlaintext() {
     m_impl->context.peerSecurity.recordEncryptedList();
 }
 
-FallbackNodes Poller::replaceFallbackNodes(FallbackNodes nodes) {
-    return std::exchange(m_impl->context.fallback, std::move(nodes));
+SavedNodes Poller::replaceSavedNodes(SavedNodes nodes) {
+    return std::exchange(m_impl->context.savedNodes, std::move(nodes));
+}
+
+bool Poller::isAddressOf(std::string_view seed, const base::Endpoint& address) const {
+    const PollerContext& context = m_impl->context;
+    const auto parsed = base::parseSeed(seed, context.options.defaultPort);
+    if (!parsed) {
+        return false;
+    }
+    if (parsed->ip) {
+        return address.isSameAddress({*parsed->ip, parsed->port});
+    }
+    const auto resolved = context.resolvedHosts.find({parsed->host, parsed->port});
+    return resolved != context.resolvedHosts.end() &&
+           std::ranges::any_of(resolved->second, [&address](const base::Endpoint& each) {
+               return each.isSameAddress(address);
+           });
 }
 
 void Poller::setRateLimit(base::Instant now, double bytesPerSecond) {

@@ -8,8 +8,8 @@
 #include "engine/io/state_machine.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
-#include "engine/poller/fallback_nodes.h"
 #include "engine/poller/options.h"
+#include "engine/poller/saved_nodes.h"
 #include "engine/wire/security.h"
 
 namespace swimscope::poller {
@@ -52,9 +52,12 @@ public:
     /// Restricts plaintext as if an encrypted member list had arrived; see PeerSecurity. Does
     /// nothing without a key.
     void restrictPlaintext();
-    /// Replaces the fallback nodes and returns the previous ones. Their pending polls become
-    /// ordinary polls, which a new PollCluster command cancels.
-    FallbackNodes replaceFallbackNodes(FallbackNodes nodes);
+    /// Replaces the saved nodes and returns the previous ones. Their pending polls become ordinary
+    /// polls, which a new PollCluster command cancels.
+    SavedNodes replaceSavedNodes(SavedNodes nodes);
+    /// Returns true if `seed`, in the form "[NAME/]HOST[:PORT]", stands for `address`. A host name
+    /// stands for the result of its last lookup by FetchMembers or PollCluster.
+    bool isAddressOf(std::string_view seed, const base::Endpoint& address) const;
     /// Replaces PollerOptions::bytesPerSecond.
     void setRateLimit(base::Instant now, double bytesPerSecond);
     /// Pings each of these members once, ahead of its turn, and emits PingCompleted. Replaces the

@@ -31,16 +31,19 @@ std::optional<diagnosis::HistoryRestored> HistoryLoader::load(const poller::Memb
     }
     if (view == nullptr) {
         auto history = readSavedHistory(findKnownHistory(*m_settings));
-        if (history) {
+        const bool requiresEncryption = doSeedsRequireEncryption(*m_settings);
+        if (history || requiresEncryption) {
+            history = std::move(history).value_or(diagnosis::HistoryRestored());
+            history->requiresEncryption = requiresEncryption;
             history->isUnconfirmed = true;
         }
         return history;
     }
-    const NodeAddresses nodes = listIdentifyingNodes(*view, localName);
-    if (nodes.empty()) {
+    const IdentifyingNodes list = listIdentifyingNodes(*view, localName);
+    if (list.empty()) {
         return std::nullopt;
     }
-    auto history = readSavedHistory(findHistory(*m_settings, nodes));
+    auto history = readSavedHistory(findHistory(*m_settings, list).path);
     m_settings.reset();
     if (history) {
         // A session without a key resets the requirement.

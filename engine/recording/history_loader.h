@@ -17,9 +17,10 @@ public:
         : m_settings(std::move(settings)) {}
 
     /// Call it with null whenever an engine starts, and with each view. For null, returns the known
-    /// history, with `isUnconfirmed` set. For the first view that identifies a cluster, returns the
-    /// history of that cluster. After that view, always returns nullopt and no longer blocks on
-    /// I/O. An unreadable file is ignored, because SessionWriter reports it.
+    /// history, with `isUnconfirmed` set and the seeds' requirement of encryption. For the first
+    /// view that identifies a cluster, returns the history of that cluster. After that view, always
+    /// returns nullopt and no longer blocks on I/O. An unreadable file is ignored, because
+    /// SessionWriter reports it.
     std::optional<diagnosis::HistoryRestored> load(const poller::MemberView* view,
                                                    std::string_view localName = {});
     /// Returns true if a view was encrypted or the cluster's history requires encryption.

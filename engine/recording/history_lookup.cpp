@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <filesystem>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/member_role.h"
 #include "engine/base/address.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/recording/store/store_reader.h"
@@ -47,17 +47,16 @@ bool isLoopbackSeed(std::string_view seed) {
               : seed.empty() || seed.find("localhost") != std::string_view::npos;
 }
 
-/// Returns true for session::defaultNodeName() of any host, also with the prefix that sorts last.
-bool isDefaultNodeName(std::string_view name) {
-    if (name.starts_with('~')) {
-        name.remove_prefix(1);
-    }
-    return name == "swimscope" || name.starts_with("swimscope-");
+std::set<std::string> selectIdentifyingSeeds(const std::vector<std::string>& seeds) {
+    std::set<std::string> selected(seeds.begin(), seeds.end());
+    std::erase_if(selected, isLoopbackSeed);
+    return selected;
 }
 
 struct HistoryCandidate {
     std::string path;
     std::unique_ptr<StoreReader> reader;
+    StoredConnection connection;
     bool isKnown = false;
 };
 
@@ -71,6 +70,7 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
             paths.push_back(std::move(history.path));
         }
     }
+    const std::set<std::string> seeds = selectIdentifyingSeeds(settings.seeds);
     std::vector<HistoryCandidate> candidates;
     for (std::string& path : paths) {
         auto reader = StoreReader::open(path);
@@ -82,27 +82,22 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
             settings.profileId != last->profileId) {
             continue;
         }
-        const bool isKnown = std::ranges::any_of(settings.seeds, [&](const std::string& seed) {
-            return !isLoopbackSeed(seed) && std::ranges::count(last->seeds, seed) > 0;
-        });
-        candidates.push_back({std::move(path), *std::move(reader), isKnown});
+        const bool isKnown = !seeds.empty() && seeds == selectIdentifyingSeeds(last->seeds);
+        candidates.push_back({std::move(path), *std::move(reader), *last, isKnown});
     }
     return candidates;
 }
 
-}  // namespace
-
-NodeAddresses listIdentifyingNodes(const poller::MemberView& view, std::string_view localName) {
-    NodeAddresses nodes;
-    for (const poller::ViewRow& row : view.rows) {
-        const bool isSwimscopeNode = row.name() == localName || isDefaultNodeName(row.name()) ||
-                                     app_protocols::isSwimscope(row.identity->meta());
-        if (!isSwimscopeNode) {
-            nodes.emplace(row.name(), row.identity->address().toString());
-        }
+bool hasSavedNodes(const std::string& path) {
+    const auto reader = StoreReader::open(path);
+    if (!reader) {
+        return false;
     }
-    return nodes;
+    const auto nodes = (*reader)->readSavedNodes();
+    return nodes && !nodes->empty();
 }
+
+}  // namespace
 
 void updateLocalName(std::string& localName, const diagnosis::Input& input) {
     if (const auto* started = std::get_if<diagnosis::LocalNodeStarted>(&input)) {
@@ -116,18 +111,6 @@ bool provesEncryption(const poller::MemberView& view) {
     return view.encrypted && view.expectsEncryption;
 }
 
-std::size_t countSharedNodes(const NodeAddresses& listed, const NodeAddresses& recorded,
-                             bool comparesAddresses) {
-    std::size_t count = 0;
-    for (const auto& [name, address] : listed) {
-        const auto node = recorded.find(name);
-        if (node != recorded.end() && (!comparesAddresses || node->second == address)) {
-            ++count;
-        }
-    }
-    return 4 * count >= std::min(listed.size(), recorded.size()) ? count : 0;
-}
-
 std::string findKnownHistory(const RecordingSettings& settings) {
     for (const HistoryCandidate& candidate : listCandidates(settings)) {
         if (candidate.isKnown) {
@@ -137,35 +120,58 @@ std::string findKnownHistory(const RecordingSettings& settings) {
     return {};
 }
 
-std::string findHistory(const RecordingSettings& settings, const NodeAddresses& nodes) {
-    std::string best;
+bool doSeedsRequireEncryption(const RecordingSettings& settings) {
+    std::set<std::string> seeds = selectIdentifyingSeeds(settings.seeds);
+    for (const HistoryCandidate& candidate : listCandidates(settings)) {
+        for (const std::string& seed : candidate.connection.seeds) {
+            const bool isLastSession = seeds.erase(seed) > 0;
+            if (isLastSession && candidate.connection.requiresEncryption) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+FoundHistory findHistory(const RecordingSettings& settings, const IdentifyingNodes& list) {
+    FoundHistory best;
     std::size_t bestCount = 0;
     for (const HistoryCandidate& candidate : listCandidates(settings)) {
-        const auto recorded = candidate.reader->listNodes();
-        const std::size_t count =
-            recorded ? countSharedNodes(nodes, *recorded, !candidate.isKnown) : 0;
+        const auto saved = candidate.reader->readSavedNodes();
+        if (!saved) {
+            continue;
+        }
+        ClusterNodes nodes(*saved);
+        const std::size_t count = nodes.checkIdentity(list, !candidate.isKnown);
         if (count > bestCount) {
-            best = candidate.path;
+            best = {candidate.path, std::move(nodes)};
             bestCount = count;
         }
     }
     return best;
 }
 
-std::string makeHistoryPath(const RecordingSettings& settings, const NodeAddresses& nodes,
+std::string makeHistoryPath(const RecordingSettings& settings, const IdentifyingNodes& list,
                             base::WallTime now) {
     // The path is not random. Two sessions that start together therefore compete for one file, and
     // a file that has become unreadable is reported instead of being bypassed.
     std::string identity = settings.profileId + '\n';
-    for (const auto& [name, address] : nodes) {
-        identity += name + '\n' + address + '\n';
+    for (const poller::ViewRow& row : list) {
+        identity += std::string(row.name()) + '\n' + row.identity->address().toString() + '\n';
     }
-    if (nodes.empty()) {
+    if (list.empty()) {
         identity += std::to_string(now.time_since_epoch().count());
     }
-    const std::string name =
-        makeFilePrefix(settings) + hashForFileName(identity) + kHistoryExtension;
-    return (std::filesystem::path(settings.folder) / name).string();
+    for (;;) {
+        const std::string name =
+            makeFilePrefix(settings) + hashForFileName(identity) + kHistoryExtension;
+        std::string path = (std::filesystem::path(settings.folder) / name).string();
+        // Another cluster may have begun with the same nodes, and replaced them since.
+        if (!hasSavedNodes(path)) {
+            return path;
+        }
+        identity += '\n';
+    }
 }
 
 }  // namespace swimscope::recording

@@ -340,8 +340,7 @@ void SessionWriter::handleInput(const diagnosis::Input& input) {
     } else if (const auto* fetched = std::get_if<poller::FetchSucceeded>(&input);
                fetched && fetched->view) {
         requiresEncryption = provesEncryption(*fetched->view);
-        m_lastView = fetched->view;
-        identifyCluster();
+        handleView(fetched->view);
     }
     if (requiresEncryption && !m_requiresEncryption) {
         m_requiresEncryption = true;
@@ -349,26 +348,47 @@ void SessionWriter::handleInput(const diagnosis::Input& input) {
     }
 }
 
+void SessionWriter::handleView(const poller::MemberViewRef& view) {
+    const IdentifyingNodes list = listIdentifyingNodes(*view, m_localName);
+    if (m_cluster && !list.empty() && !m_cluster->handleList(view->receivedAt, list)) {
+        if (m_settings.file.empty() || !m_cluster->isSilent(view->receivedAt)) {
+            return;
+        }
+        m_cluster->replaceWith(list);
+    }
+    m_lastView = view;
+    identifyCluster();
+}
+
 void SessionWriter::identifyCluster() {
     if (m_isIdentified || !m_lastView) {
         return;
     }
-    const NodeAddresses nodes = listIdentifyingNodes(*m_lastView, m_localName);
+    const IdentifyingNodes list = listIdentifyingNodes(*m_lastView, m_localName);
     // A cluster of only Swimscope nodes matches no history, and gets a new one.
-    if (nodes.empty() && m_lastView->rows.size() < 2) {
+    if (list.empty() && m_lastView->rows.size() < 2) {
         return;
     }
     m_isIdentified = true;
     m_knownPath.clear();
+    FoundHistory found = findHistory(m_settings, list);
     if (m_path.empty() && !m_settings.folder.empty()) {
-        m_path = findHistory(m_settings, nodes);
-        if (m_path.empty()) {
-            m_path = makeHistoryPath(m_settings, nodes, m_now);
-        }
+        m_path = found.path.empty() ? makeHistoryPath(m_settings, list, m_now) : found.path;
+    }
+    if (!m_cluster && !list.empty()) {
+        m_cluster = std::move(found.nodes);
+        m_cluster->add(list);
     }
 }
 
 void SessionWriter::handleStatus(const diagnosis::ClusterStatus& status) {
+    if (m_cluster) {
+        m_cluster->handleStatus(status);
+        m_exceptions = m_cluster->listExceptions(status);
+    }
+    if (m_store) {
+        m_store->setExceptions(m_exceptions);
+    }
     if (status.isPaused && m_store && m_encoder) {
         m_store->beginGap(m_now);
     }
@@ -442,6 +462,7 @@ base::Status SessionWriter::open(const std::string& location) {
     if (!store) {
         return base::Error{store.error()};
     }
+    (*store)->setExceptions(m_exceptions);
     if (m_settings.isLiveCopy) {
         (*store)->continueLastPeriod();
     }

@@ -22,6 +22,9 @@ namespace swimscope::recording {
 /// error, the file is retried every 30 seconds. A file whose contents cannot be continued is set
 /// aside and replaced, or is never retried if canSetAside() is false.
 ///
+/// The whole session is recorded, but a later session restores only the cluster of that first list;
+/// see ClusterNodes. A named file adopts another cluster once only that cluster responds.
+///
 /// Time never decreases within a database, and any reading of the wall clock can be wrong:
 /// - A jump forward is a gap. Retention ignores it at first; see StoreWriter::confirmedTime().
 /// - If the database ends in the future, the part after the present moves to another file, and the
@@ -64,6 +67,7 @@ private:
     /// Starts a segment with a keyframe at the monotonic time `at`.
     void beginSegment(base::Instant at);
     void handleInput(const diagnosis::Input& input);
+    void handleView(const poller::MemberViewRef& view);
     /// Selects `m_path` if `m_lastView` is the first list that identifies the cluster.
     void identifyCluster();
     void handleStatus(const diagnosis::ClusterStatus& status);
@@ -86,7 +90,11 @@ private:
     std::string m_path;
     /// The file that is displayed, but not written, until the cluster is identified.
     std::string m_knownPath;
+    /// The last member list that was not foreign.
     poller::MemberViewRef m_lastView;
+    /// Unset until a list has identified the cluster.
+    std::optional<ClusterNodes> m_cluster;
+    ClusterNodes::Exceptions m_exceptions;
     std::string m_localName;
     bool m_isIdentified = false;
     bool m_requiresEncryption = false;

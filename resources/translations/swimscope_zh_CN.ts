@@ -9834,6 +9834,14 @@
             <translation>为免节点漏收广播，Swimscope 已停止例行 ping。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
         </message>
         <message>
+            <source>The entered address {0} responds again.</source>
+            <translation>输入的地址 {0} 已恢复响应。</translation>
+        </message>
+        <message>
+            <source>No response from {0}. Swimscope shows the cluster that an earlier session reached there.</source>
+            <translation>{0} 没有响应。Swimscope 显示的是之前的会话通过该地址连接到的集群。</translation>
+        </message>
+        <message>
             <source>Cannot write {0}: the file contains a recording</source>
             <translation>无法写入 {0}：该文件包含录制数据</translation>
         </message>

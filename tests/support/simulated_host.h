@@ -40,10 +40,11 @@ public:
     }
     base::Status start(LiveSettings settings) {
         m_settings = settings;
-        auto config =
-            checkSettings(std::move(settings), {.history = std::exchange(context.history, {}),
-                                                .tunePoller = withSeededNonces(context.tunePoller),
-                                                .tuneNode = withSeededNonces(context.tuneNode)});
+        auto config = checkSettings(std::move(settings),
+                                    {.history = std::exchange(context.history, {}),
+                                     .formerPeers = std::exchange(context.formerPeers, {}),
+                                     .tunePoller = withSeededNonces(context.tunePoller),
+                                     .tuneNode = withSeededNonces(context.tuneNode)});
         if (!config) {
             return base::Error{config.error()};
         }

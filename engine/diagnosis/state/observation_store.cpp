@@ -259,7 +259,11 @@ struct InputVisitor {
     bool operator()(const HistoryRestored& input) {
         for (const SavedMember& member : input.members) {
             store.rememberAddress(member.address);
-            if (store.tracker.hasMember(member.name)) {
+            // A session reports a restored node as left if that node has moved to another cluster.
+            const auto row = store.matrix.findMember(member.name);
+            const bool isListed = row && store.matrix.newestEntry(*row) != nullptr;
+            if (store.tracker.hasMember(member.name) &&
+                (isListed || member.verdict != Verdict::Left)) {
                 continue;
             }
             NodeEvaluation saved;

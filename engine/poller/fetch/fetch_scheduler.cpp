@@ -64,8 +64,12 @@ bool FetchScheduler::hasDownNodeFetches() const {
            });
 }
 
-bool FetchScheduler::isFallback(const Request& request) const {
-    return !request.commandId && m_context.fallback.names.contains(request.target.address);
+bool FetchScheduler::isSavedNode(const Request& request) const {
+    if (request.commandId || !m_context.savedNodes.names.contains(request.target.address)) {
+        return false;
+    }
+    const KnownMember* member = m_context.knownMembers.findByAddress(request.target.address);
+    return member == nullptr || !member->isLive();
 }
 
 std::string FetchScheduler::responderName(const base::Endpoint& address) const {
@@ -120,7 +124,7 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
         }
         m_listener.onFetchFailed(now, running.request, *updates.failure);
     }
-    if (isFallback(running.request)) {
+    if (isSavedNode(running.request)) {
         updates.pings.clear();
     }
     for (PingCompleted& ping : updates.pings) {

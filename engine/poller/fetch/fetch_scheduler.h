@@ -65,8 +65,8 @@ public:
     /// Returns true while a fetch that rechecks a dead, left or reaped node is still queued or has
     /// no result yet.
     bool hasDownNodeFetches() const;
-    /// Returns true if `request` polls one of the FallbackNodes.
-    bool isFallback(const Request& request) const;
+    /// Returns true if the list that `request` fetches is subject to SavedNodes::canAccept.
+    bool isSavedNode(const Request& request) const;
 
     /// Returns the name of the node that last responded at `address`, or an empty string.
     std::string responderName(const base::Endpoint& address) const;

@@ -41,7 +41,12 @@ io::Task<HostAddresses> resolveHost(PollerContext& context, const base::Seed& se
     const auto usable =
         lookup.addresses.first(std::min(lookup.addresses.size(), kMaxAddressesPerName));
     if (!usable.empty()) {
-        co_return std::vector<base::Endpoint>(usable.begin(), usable.end());
+        const std::vector<base::Endpoint> addresses(usable.begin(), usable.end());
+        if (context.resolvedHosts.size() >= kMaxHosts) {
+            context.resolvedHosts.clear();
+        }
+        context.resolvedHosts[{seed.host, seed.port}] = addresses;
+        co_return addresses;
     }
     const base::LocalizedText& reason = lookup.error->reason;
     base::Error error;
@@ -251,7 +256,9 @@ void PollActivity::addSeed(const std::string& text) {
 
 /// Adds a seed to the round. A seed that is a live member waits for its turn in a narrow round.
 void PollActivity::addSeed(const PollTarget& target) {
-    context().fallback.names.erase(target.address);
+    if (context().savedNodes.isFallback) {
+        context().savedNodes.names.erase(target.address);
+    }
     context().knownMembers.addSeedSubnet(target.address.ip);
     const KnownMember* member = context().knownMembers.findByAddress(target.address);
     if (m_sampler.scope() != PollScope::Narrow || member == nullptr || !member->isLive()) {
@@ -309,9 +316,10 @@ void PollActivity::addFallbackNodes() {
     if (!m_poll || !m_poll->isRoundComplete() || m_poll->round->hasAnyResponse()) {
         return;
     }
-    for (const auto& [address, name] : context().fallback.names) {
-        if (m_poll->round->add({address, name})) {
-            context().fallback.wasPolled = true;
+    SavedNodes& saved = context().savedNodes;
+    for (const auto& [address, name] : saved.names) {
+        if (saved.isFallback && m_poll->round->add({address, name})) {
+            saved.wasPolled = true;
         }
     }
 }
@@ -445,8 +453,8 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
         }
         return;
     }
-    if (m_scheduler.isFallback(request)) {
-        if (!context().fallback.canAccept(*view)) {
+    if (m_scheduler.isSavedNode(request)) {
+        if (!context().savedNodes.canAccept(*view)) {
             onRoundFetchFailed(
                 now, request,
                 {FetchError::InvalidResponse, base::phrase("the node belongs to another cluster")});
@@ -459,6 +467,10 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
     }
     m_sampler.recordView(now, *view);
     context().knownMembers.addView(view);
+    std::erase_if(context().savedNodes.names, [this](const auto& saved) {
+        const KnownMember* member = context().knownMembers.findByAddress(saved.first);
+        return member != nullptr && member->isLive();
+    });
     context().emitEvent(FetchSucceeded{view});
     if (request.commandId) {
         context().completeCommand(*request.commandId, /*ok=*/true, formatFetchResult(*view));
@@ -477,7 +489,7 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
 
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
                                  const FetchFailure& failure) {
-    if (m_scheduler.isFallback(request)) {
+    if (context().savedNodes.isFallback && m_scheduler.isSavedNode(request)) {
         return;
     }
     m_sampler.recordFailure(now, request.target.address);

@@ -19,19 +19,31 @@ MemberState selectLaneState(const diagnosis::MemberStatus& member, bool isConnec
     return isConnectionLost ? MemberState::Unknown : member.nodeVerdict().state();
 }
 
+/// Assigns `next` to `current`, and adds the keys of the entries that differ to `changed`.
+template <typename Map>
+void assignAndListChanges(Map& current, const Map& next, std::vector<std::string>& changed) {
+    std::vector<std::pair<std::string, typename Map::mapped_type>> difference;
+    std::ranges::set_symmetric_difference(current, next, std::back_inserter(difference));
+    for (auto& entry : difference) {
+        changed.push_back(std::move(entry.first));
+    }
+    if (!difference.empty()) {
+        current = next;
+    }
+}
+
 }  // namespace
 
 void NodeSummarizer::update(base::WallTime now, base::Instant instant,
-                            const diagnosis::ClusterStatus& status) {
+                            const diagnosis::ClusterStatus& status,
+                            const ClusterNodes::Exceptions& exceptions) {
     m_instant = instant;
-    if (m_successors != status.successors) {
-        const auto previous = std::exchange(m_successors, status.successors);
-        std::vector<std::pair<std::string, std::string>> changed;
-        std::ranges::set_symmetric_difference(previous, m_successors, std::back_inserter(changed));
-        for (const auto& entry : changed) {
-            if (const diagnosis::MemberStatus* member = status.find(entry.first)) {
-                saveMember(now, *member);
-            }
+    std::vector<std::string> changed;
+    assignAndListChanges(m_successors, status.successors, changed);
+    assignAndListChanges(m_exceptions, exceptions, changed);
+    for (const std::string& name : changed) {
+        if (const diagnosis::MemberStatus* member = status.find(name)) {
+            saveMember(now, *member);
         }
     }
     compareMembers(now, status.members, status.connectionLostSince.has_value());
@@ -114,10 +126,17 @@ void NodeSummarizer::writeIdentity(const diagnosis::MemberStatus& member) {
 }
 
 void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatus& member) {
+    const auto exception = m_exceptions.find(member.name());
+    const std::optional<base::Endpoint> address =
+        exception == m_exceptions.end() ? member.address() : exception->second;
+    if (!address) {
+        m_batch.push_back({"UPDATE nodes SET data = x'' WHERE name = ?", {member.name()}});
+        return;
+    }
     const auto successor = m_successors.find(member.name());
     const diagnosis::SavedMember saved{
         std::string(member.name()),
-        member.address(),
+        *address,
         member.verdict(),
         subtractAge(now, m_instant - member.verdictSince()),
         member.isStartTimeEstimated(),

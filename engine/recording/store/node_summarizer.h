@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/diagnosis/status/cluster_status.h"
+#include "engine/recording/cluster_nodes.h"
 #include "engine/recording/store/database.h"
 
 namespace swimscope::recording::storage {
@@ -18,7 +19,8 @@ public:
     explicit NodeSummarizer(Batch& batch) : m_batch(batch) {}
 
     /// `instant` is the session's time at `now`.
-    void update(base::WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status);
+    void update(base::WallTime now, base::Instant instant, const diagnosis::ClusterStatus& status,
+                const ClusterNodes::Exceptions& exceptions);
     std::size_t nodeCount() const { return m_members.size(); }
 
 private:
@@ -26,7 +28,7 @@ private:
                         bool isConnectionLost);
     void removeMember(base::WallTime now, const diagnosis::MemberStatus& member);
     void writeIdentity(const diagnosis::MemberStatus& member);
-    /// Stores what a later session restores.
+    /// Stores what a later session restores. The data of a foreign node is empty.
     void saveMember(base::WallTime now, const diagnosis::MemberStatus& member);
     void openInterval(base::WallTime now, std::string_view node, MemberState state);
     void closeInterval(base::WallTime now, std::string_view node);
@@ -35,6 +37,7 @@ private:
     diagnosis::MemberStatuses m_members;
     bool m_isConnectionLost = false;
     std::map<std::string, std::string, std::less<>> m_successors;
+    ClusterNodes::Exceptions m_exceptions;
     base::Instant m_instant{};
 };
 

@@ -192,13 +192,8 @@ base::Result<std::vector<RttRollup>> StoreReader::readNodeRtt(const std::string&
     });
 }
 
-base::Result<std::map<std::string, std::string>> StoreReader::listNodes() {
-    return m_impl->read([](storage::Database& database) {
-        std::map<std::string, std::string> nodes;
-        database.run("SELECT name, address FROM nodes WHERE data NOTNULL", {},
-                     [&](const storage::Row& row) { nodes[row.text(0)] = row.text(1); });
-        return nodes;
-    });
+base::Result<std::vector<diagnosis::SavedMember>> StoreReader::readSavedNodes() {
+    return m_impl->read(storage::querySavedNodes);
 }
 
 base::Result<diagnosis::HistoryRestored> StoreReader::readLastState() {

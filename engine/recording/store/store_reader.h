@@ -2,7 +2,6 @@
 
 #include <atomic>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -65,9 +64,8 @@ public:
     /// encryption was required.
     base::Result<diagnosis::HistoryRestored> readLastState();
     base::Result<StoredConnection> readConnection();
-    /// Returns the last address of each node of readLastState() by name, which excludes
-    /// Swimscope's nodes. An unknown address is empty.
-    base::Result<std::map<std::string, std::string>> listNodes();
+    /// Returns only the nodes of readLastState(), which excludes Swimscope's nodes.
+    base::Result<std::vector<diagnosis::SavedMember>> readSavedNodes();
 
     /// Returns the last journal entries before `end`, of the segments before `endSegmentId`.
     base::Result<events::JournalHistory> readJournal(base::WallTime end,

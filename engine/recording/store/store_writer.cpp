@@ -279,6 +279,10 @@ void StoreWriter::setConnection(const StoredConnection& connection) {
     }
 }
 
+void StoreWriter::setExceptions(ClusterNodes::Exceptions exceptions) {
+    m_impl->summarizer.setExceptions(std::move(exceptions));
+}
+
 void StoreWriter::beginSegment(base::WallTime at) {
     // During a gap, the previous segment does not extend to the new one.
     if (m_impl->summarizer.isObserving()) {

@@ -8,6 +8,7 @@
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
 #include "engine/events/event_record.h"
+#include "engine/recording/cluster_nodes.h"
 #include "engine/recording/recording_settings.h"
 #include "engine/recording/store/stored_connection.h"
 #include "engine/recording/summary.h"
@@ -33,6 +34,8 @@ public:
 
     /// Replaces the connection of the previous session. An empty profile keeps the stored one.
     void setConnection(const StoredConnection& connection);
+    /// Sets which nodes of the following statuses a later session does not restore as they are.
+    void setExceptions(ClusterNodes::Exceptions exceptions);
     /// Starts a segment, and compacts the previous one.
     void beginSegment(base::WallTime at);
     /// Appends the output of a SegmentEncoder to the current segment.

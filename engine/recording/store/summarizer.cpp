@@ -62,7 +62,7 @@ void Summarizer::addStatus(base::WallTime now, base::Instant instant,
         m_period->hasReplacedNodes = true;
         m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
     }
-    m_period->nodes.update(from, instant - (now - from), status);
+    m_period->nodes.update(from, instant - (now - from), status, m_exceptions);
     m_leaders.update(from, status);
     for (const diagnosis::Finding& finding : status.findings) {
         const OpenFinding first{subtractAge(now, instant - finding.since), now};

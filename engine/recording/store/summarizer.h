@@ -26,6 +26,10 @@ public:
     void resume(Database& database);
     /// See StoreWriter::continueLastPeriod(). `end` is the end of that period.
     void continuePeriod(base::WallTime end) { m_continuedEnd = end; }
+    /// See StoreWriter::setExceptions().
+    void setExceptions(ClusterNodes::Exceptions exceptions) {
+        m_exceptions = std::move(exceptions);
+    }
     void add(base::WallTime now, const events::EventRecord& record);
     /// Extends the current period to `now`, and writes the findings that have changed.
     void flush(base::WallTime now);
@@ -60,6 +64,7 @@ private:
 
     Batch& m_batch;
     LeaderSummarizer m_leaders{m_batch};
+    ClusterNodes::Exceptions m_exceptions;
     std::optional<Period> m_period;
     std::optional<base::WallTime> m_continuedEnd;
     /// The incarnation of each open suspicion. Confirmations by other nodes add no row.

@@ -1,6 +1,7 @@
 #include "engine/recording/store/summary_queries.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "engine/diagnosis/limits.h"
@@ -247,6 +248,28 @@ void markUnresolved(diagnosis::Finding& finding) {
     finding.endMargin = {};
 }
 
+/// Removes the findings that concern another cluster than that of the saved nodes.
+void removeForeignFindings(Database& database, diagnosis::HistoryRestored& history) {
+    std::set<std::string_view> saved;
+    for (const diagnosis::SavedMember& member : history.members) {
+        saved.insert(member.name);
+    }
+    const bool hasForeignNodes =
+        database.queryInteger("SELECT count(*) FROM nodes WHERE length(data) = 0") > 0;
+    const auto isSaved = [&saved](const std::string& node) { return saved.contains(node); };
+    std::erase_if(history.findings, [&](const diagnosis::SavedFinding& entry) {
+        const diagnosis::Finding& finding = entry.finding;
+        if (hasForeignNodes) {
+            // A partition names only its smaller groups, and may separate the two clusters.
+            return finding.cause == diagnosis::CauseCode::Partition || finding.nodes.empty() ||
+                   !std::ranges::all_of(finding.nodes, isSaved);
+        }
+        // An earlier session may have recorded another cluster.
+        const bool isResolved = finding.until.has_value();
+        return isResolved && !finding.nodes.empty() && std::ranges::none_of(finding.nodes, isSaved);
+    });
+}
+
 }  // namespace
 
 void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary) {
@@ -279,21 +302,27 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
     });
 }
 
-diagnosis::HistoryRestored queryLastState(Database& database) {
-    diagnosis::HistoryRestored history;
-    database.run("SELECT data FROM nodes WHERE data NOTNULL ORDER BY name LIMIT ?",
+std::vector<diagnosis::SavedMember> querySavedNodes(Database& database) {
+    std::vector<diagnosis::SavedMember> members;
+    database.run("SELECT data FROM nodes WHERE length(data) > 0 ORDER BY name LIMIT ?",
                  {diagnosis::kMaxTracked}, [&](const Row& row) {
                      if (auto member = decodeMember(row.blob(0))) {
-                         history.members.push_back(*std::move(member));
+                         members.push_back(*std::move(member));
                      }
                  });
+    return members;
+}
+
+diagnosis::HistoryRestored queryLastState(Database& database) {
+    diagnosis::HistoryRestored history;
+    history.members = querySavedNodes(database);
     history.requiresEncryption = queryConnection(database).requiresEncryption;
     // Later periods belong to sessions that did not reach the cluster, and so restored nothing.
     const base::WallTime observedUntil = queryObservedUntil(database);
     base::WallTime end;
     database.run(
         "SELECT coalesce(max(coalesce(until_ms, ?1)), ?1) FROM node_states "
-        "WHERE node IN (SELECT name FROM nodes WHERE data NOTNULL)",
+        "WHERE node IN (SELECT name FROM nodes WHERE length(data) > 0)",
         {observedUntil}, [&](const Row& row) { end = row.time(0); });
     database.run(
         "SELECT from_ms, data FROM findings "
@@ -320,6 +349,7 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
                 history.findings.push_back({*std::move(finding), row.time(0), row.time(1)});
             }
         });
+    removeForeignFindings(database, history);
     return history;
 }
 

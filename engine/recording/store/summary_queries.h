@@ -19,6 +19,8 @@ using FindingCache =
 
 /// Fills `observed` and `findings`. Afterward, `cache` contains the resolved findings of the range.
 void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summary& summary);
+/// See StoreReader::readSavedNodes().
+std::vector<diagnosis::SavedMember> querySavedNodes(Database& database);
 /// See StoreReader::readLastState().
 diagnosis::HistoryRestored queryLastState(Database& database);
 /// Fills `nodes`, `events`, `suspicions` and `rtt`.

@@ -137,6 +137,7 @@ void LiveEngine::expire(base::Instant now) {
 
 SessionState LiveEngine::state() const {
     const LiveSettings& settings = m_settings.get();
+    const JoinSupervisor* join = m_modes.supervisor();
     return {.mode = m_modes.selectedMode(),
             .seeds = settings.seeds,
             .keys = settings.keys,
@@ -151,7 +152,8 @@ SessionState LiveEngine::state() const {
             .rateLimit = settings.rateLimit,
             .allowAnySubnet = settings.allowAnySubnet,
             .alwaysPing = settings.alwaysPing,
-            .isPollingPaused = m_monitor.polls().isPaused()};
+            .isPollingPaused = m_monitor.polls().isPaused(),
+            .peers = join ? join->listRecentPeers() : std::vector<std::string>()};
 }
 
 bool LiveEngine::isIdle(base::Instant now) {

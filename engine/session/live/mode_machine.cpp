@@ -49,6 +49,12 @@ swim::Timing findClosestPreset(base::Duration probeTimeout) {
 }  // namespace
 
 base::Status ModeMachine::bind() {
+    for (const diagnosis::SavedMember& member : m_config.context.history.members) {
+        if (std::ranges::count(m_config.context.formerPeers, member.address.toString()) > 0 &&
+            member.verdict == diagnosis::Verdict::Alive) {
+            m_formerMembers->add(ListedNode{member.name, member.address, /*isLive=*/true});
+        }
+    }
     return m_config.settings.mode == AccessMode::Join ? createSupervisor() : base::Status();
 }
 

@@ -422,6 +422,7 @@ void map(Mapper& mapper, pb::StateReport& pb, StateReport& value) {
     MAP_FIELD(allow_any_subnet, state.allowAnySubnet);
     MAP_FIELD(always_ping, state.alwaysPing);
     MAP_FIELD(is_polling_paused, state.isPollingPaused);
+    MAP_NESTED(peers, state.peers);
     MAP_FIELD(sealed_keys, sealedKeys);
 }
 

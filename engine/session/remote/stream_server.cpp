@@ -132,7 +132,9 @@ base::Status StreamServer::startEngine(StartRequest request) {
         });
         m_fileKeys = *keys;
     }
+    std::vector<std::string> formerPeers;
     if (std::optional<StateReport>& previous = request.previous) {
+        formerPeers = previous->state.peers;
         if (!m_fileKeys.empty()) {
             // If the sealing key has been replaced, the file is more recent than the report.
             previous->state.keys =
@@ -146,6 +148,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
     auto config = checkSettings(std::move(settings), {.entrySink = feed,
                                                       .packets = m_packets,
                                                       .history = std::move(request.history),
+                                                      .formerPeers = std::move(formerPeers),
                                                       .pods = std::move(request.pods)});
     if (!config) {
         return base::Error{config.error()};

@@ -35,6 +35,9 @@ struct SessionContext {
     std::shared_ptr<PeerTraffic> peerTraffic{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
+    /// SessionState::peers of the previous engine. The nodes of `history` at these addresses are
+    /// former members, through which the local node may join again.
+    std::vector<std::string> formerPeers{};
     /// The pods of a KubeSource when a remote engine starts. They replace the seeds.
     diagnosis::PodsListed pods{};
     /// Variables ("NAME=value") that direct the prompts of ssh or kubectl to a program. If there

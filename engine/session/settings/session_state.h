@@ -23,6 +23,8 @@ struct SessionState {
     bool alwaysPing = false;
     /// Has no setting, because a session must poll before it can pause.
     bool isPollingPaused = false;
+    /// The addresses of some recent peers of the local node, as "IP:PORT". Has no setting.
+    std::vector<std::string> peers;
 
     /// Makes a session with `settings` start in this state.
     void applyTo(LiveSettings& settings) const {

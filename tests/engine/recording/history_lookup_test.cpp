@@ -7,25 +7,31 @@ namespace swimscope::recording::store_test {
 class HistoryLookup : public StoreFixture {
 protected:
     /// Returns one node per letter. By default, they have the address that makeMember() uses.
-    static NodeAddresses makeNodes(std::string_view names, std::uint8_t host = 1) {
-        NodeAddresses nodes;
+    static IdentifyingNodes makeNodes(std::string_view names, std::uint8_t host = 1) {
+        IdentifyingNodes nodes;
         for (const char name : names) {
-            nodes[std::string(1, name)] = test::nodeAddress(host).toString();
+            nodes.push_back(
+                {wire::Identity::create(std::string(1, name), test::nodeAddress(host), {}, {}), 0,
+                 wire::NodeState::Alive});
         }
         return nodes;
+    }
+    static std::string find(const RecordingSettings& settings, const IdentifyingNodes& list) {
+        return findHistory(settings, list).path;
     }
     RecordingSettings inFolder(RecordingSettings settings) const {
         settings.folder = folder;
         return settings;
     }
     /// Records a session in the named file or in a new file of the folder, and returns the path.
-    std::string record(const RecordingSettings& settings, std::string_view names, Offset at = 0s) {
+    std::string record(const RecordingSettings& settings, std::string_view names, Offset at = 0s,
+                       bool requiresEncryption = false) {
         path = settings.file.empty() ? makeHistoryPath(settings, makeNodes(names)) : settings.file;
         startSession(at);
-        writer->setConnection({settings.profileId, settings.seeds});
+        writer->setConnection({settings.profileId, settings.seeds, requiresEncryption});
         diagnosis::ClusterStatus status;
-        for (const auto& node : makeNodes(names)) {
-            status.members.append(makeMember(node.first));
+        for (const char name : names) {
+            status.members.append(makeMember(std::string(1, name)));
         }
         emit(at, status);
         commit(at + 1s);
@@ -34,14 +40,47 @@ protected:
     }
 };
 
-TEST_F(HistoryLookup, RequiresTheLabelTheCommandAndAQuarterOfTheNodes) {
+TEST_F(HistoryLookup, RequiresTheLabelAndTheCommand) {
     const RecordingSettings settings = inFolder({.label = "../eu", .via = "ssh a"});
     const std::string saved = record(settings, "abcde");
     EXPECT_EQ(std::filesystem::path(saved).parent_path(), folder);
-    EXPECT_EQ(findHistory(settings, makeNodes("def")), saved);
-    EXPECT_EQ(findHistory(settings, makeNodes("awxyz")), "");
-    EXPECT_EQ(findHistory(inFolder({.label = "us", .via = "ssh a"}), makeNodes("abcde")), "");
-    EXPECT_EQ(findHistory(inFolder({.label = "../eu", .via = "ssh b"}), makeNodes("abcde")), "");
+    EXPECT_EQ(find(settings, makeNodes("def")), saved);
+    EXPECT_EQ(find(inFolder({.label = "us", .via = "ssh a"}), makeNodes("abcde")), "");
+    EXPECT_EQ(find(inFolder({.label = "../eu", .via = "ssh b"}), makeNodes("abcde")), "");
+}
+
+TEST_F(HistoryLookup, RequiresMoreSharedNodesThanReplacedOnes) {
+    const RecordingSettings settings = inFolder({});
+    const std::string saved = record(settings, "abcd");
+    for (const char* names : {"abcd", "abcx", "a", "ab", "abx", "abcdstuvwxyz"}) {
+        EXPECT_EQ(find(settings, makeNodes(names)), saved) << names;
+    }
+    for (const char* names : {"abxy", "ax", "awxyz", "abvwxyz", "x"}) {
+        EXPECT_EQ(find(settings, makeNodes(names)), "") << names;
+    }
+}
+
+TEST_F(HistoryLookup, OneMovedNodeDoesNotSelectItsFormerHistory) {
+    const RecordingSettings settings = inFolder({});
+    const std::string saved = record(settings, "a");
+    EXPECT_EQ(find(settings, makeNodes("a")), saved);
+    EXPECT_EQ(find(settings, makeNodes("ax")), "");
+}
+
+TEST_F(HistoryLookup, NewClusterDoesNotGetTheFileOfOneThatBeganWithTheSameNodes) {
+    const RecordingSettings settings = inFolder({});
+    const std::string saved = record(settings, "ab");
+    record({.file = saved}, "xy", 1h);
+    EXPECT_EQ(find(settings, makeNodes("ab")), "");
+    EXPECT_NE(makeHistoryPath(settings, makeNodes("ab")), saved);
+}
+
+TEST_F(HistoryLookup, EachSeedRequiresEncryptionAsInItsLastSession) {
+    record(inFolder({.seeds = {"one", "two"}}), "ab", 1h, /*requiresEncryption=*/true);
+    record(inFolder({.seeds = {"two"}}), "xy", 2h);
+    EXPECT_TRUE(doSeedsRequireEncryption(inFolder({.seeds = {"one"}})));
+    EXPECT_TRUE(doSeedsRequireEncryption(inFolder({.seeds = {"one", "two", "three"}})));
+    EXPECT_FALSE(doSeedsRequireEncryption(inFolder({.seeds = {"two"}})));
 }
 
 TEST_F(HistoryLookup, AppliesOneRuleToAFolderAndANamedFile) {
@@ -50,14 +89,14 @@ TEST_F(HistoryLookup, AppliesOneRuleToAFolderAndANamedFile) {
         settings.seeds = {"prod-1", "prod-2"};
         const std::string saved = record(settings, "ab");
 
-        settings.seeds = {"prod-2", "prod-3"};
+        settings.seeds = {"prod-2", "prod-1"};
         EXPECT_EQ(findKnownHistory(settings), saved);
-        EXPECT_EQ(findHistory(settings, makeNodes("ab", 2)), saved) << "new addresses";
-        EXPECT_EQ(findHistory(settings, makeNodes("xy")), "") << "another cluster at the seeds";
-        settings.seeds = {"staging"};
+        EXPECT_EQ(find(settings, makeNodes("ab", 2)), saved) << "new addresses";
+        EXPECT_EQ(find(settings, makeNodes("xy")), "") << "another cluster at the seeds";
+        settings.seeds = {"prod-2"};
         EXPECT_EQ(findKnownHistory(settings), "");
-        EXPECT_EQ(findHistory(settings, makeNodes("ab")), saved);
-        EXPECT_EQ(findHistory(settings, makeNodes("ab", 2)), "") << "only the same names";
+        EXPECT_EQ(find(settings, makeNodes("ab")), saved);
+        EXPECT_EQ(find(settings, makeNodes("ab", 2)), "") << "only the same names";
     }
 }
 
@@ -66,8 +105,8 @@ TEST_F(HistoryLookup, LoopbackSeedDoesNotIdentifyACluster) {
         const RecordingSettings settings = inFolder({.label = seed, .seeds = {seed}});
         const std::string saved = record(settings, "ab");
         EXPECT_EQ(findKnownHistory(settings), "");
-        EXPECT_EQ(findHistory(settings, makeNodes("a")), saved);
-        EXPECT_EQ(findHistory(settings, makeNodes("ab", 2)), "");
+        EXPECT_EQ(find(settings, makeNodes("a")), saved);
+        EXPECT_EQ(find(settings, makeNodes("ab", 2)), "");
     }
 }
 
@@ -80,9 +119,9 @@ TEST_F(HistoryLookup, SwimscopeNodesOfAListIdentifyNoCluster) {
     add("tagged", "swimscope=0.6.0");
     add("swimscope-laptop");
     add("~swimscope-laptop-2");
-    EXPECT_EQ(listIdentifyingNodes(view, "local"), NodeAddresses());
+    EXPECT_TRUE(listIdentifyingNodes(view, "local").empty());
     add("a");
-    EXPECT_EQ(listIdentifyingNodes(view, "local"), makeNodes("a"));
+    EXPECT_EQ(listIdentifyingNodes(view, "local"), IdentifyingNodes{view.rows.back()});
 }
 
 TEST_F(HistoryLookup, FormerLocalNodeDoesNotSelectItsHistory) {
@@ -94,8 +133,8 @@ TEST_F(HistoryLookup, FormerLocalNodeDoesNotSelectItsHistory) {
     emit(0s, makeStatus({makeMember("a"), {makeMember("x").identity(), local}}));
     commit(1s);
     writer.reset();
-    EXPECT_EQ(findHistory(settings, makeNodes("x")), "");
-    EXPECT_EQ(findHistory(settings, makeNodes("a")), path);
+    EXPECT_EQ(find(settings, makeNodes("x")), "");
+    EXPECT_EQ(find(settings, makeNodes("a")), path);
 }
 
 TEST_F(HistoryLookup, KnownHistoryIsTheMostRecentOne) {
@@ -108,13 +147,13 @@ TEST_F(HistoryLookup, KnownHistoryIsTheMostRecentOne) {
 
 TEST_F(HistoryLookup, ProfileContinuesAnUnnamedHistoryButNotThatOfAnotherProfile) {
     const std::string saved = record(inFolder({}), "ab");
-    EXPECT_EQ(findHistory(inFolder({.profileId = "one"}), makeNodes("ab")), saved);
+    EXPECT_EQ(find(inFolder({.profileId = "one"}), makeNodes("ab")), saved);
     record({.file = saved, .profileId = "one"}, "ab", 1h);
-    EXPECT_EQ(findHistory(inFolder({}), makeNodes("ab")), saved);
+    EXPECT_EQ(find(inFolder({}), makeNodes("ab")), saved);
     record({.file = saved}, "ab", 2h);
 
     const RecordingSettings other = inFolder({.profileId = "two"});
-    EXPECT_EQ(findHistory(other, makeNodes("ab")), "");
+    EXPECT_EQ(find(other, makeNodes("ab")), "");
     EXPECT_NE(makeHistoryPath(other, makeNodes("ab")), saved);
 }
 

@@ -41,6 +41,21 @@ protected:
         world->connect(settings);
         world->run(duration);
     }
+    void observeWithRecords(base::Duration duration) {
+        world->connect(settings);
+        host().onRecord = nullptr;
+        world->run(duration);
+    }
+    Names listPersistentNotices() {
+        Names texts;
+        for (const events::EventRecord& record : host().records) {
+            const auto* notice = std::get_if<events::SessionNotice>(&record.event);
+            if (notice && notice->persistent) {
+                texts.emplace_back(notice->text.text());
+            }
+        }
+        return texts;
+    }
     /// Records the first session, in which host 5 dies.
     void recordHistory(std::vector<base::Bytes> keys = {}) {
         startCluster(/*hasShortNames=*/false, std::move(keys));
@@ -97,6 +112,67 @@ TEST_P(Restart, ReachesTheClusterIfItsSeedIsBroken) {
     }
 }
 
+TEST_P(Restart, WarnsWhileItShowsTheClusterWithoutItsSeed) {
+    recordHistory();
+    apply(sim::Kill{1});
+    observeWithRecords(10s);
+    const std::string seed = settings.seeds.front();
+    const std::string warning =
+        "No response from " + seed +
+        ". Swimscope shows the cluster that an earlier session reached there.";
+    EXPECT_EQ(listPersistentNotices(), Names{warning});
+
+    apply(sim::Restart{.host = 1});
+    world->run(30s);
+    EXPECT_EQ(listPersistentNotices(),
+              (Names{warning, "The entered address " + seed + " responds again."}));
+
+    observeWithRecords(10s);
+    EXPECT_EQ(listPersistentNotices(), Names{});
+}
+
+TEST_P(Restart, FirstJoinDoesNotUseTheSavedNodes) {
+    recordHistory();
+    apply(sim::Kill{1});
+    for (const auto mode : {events::AccessMode::Join, events::AccessMode::Observe}) {
+        world->connect(settings, [mode](session::LiveSettings& live) { live.mode = mode; });
+        world->run(10s);
+        host().submit(session::SetModeCommand{events::AccessMode::Join});
+        world->run(60s);
+        EXPECT_EQ(host().nodeConnections, 0u);
+        EXPECT_EQ(listNodes().size(), mode == events::AccessMode::Join ? 0u : 5u);
+    }
+
+    apply(sim::Restart{.host = 1});
+    world->run(60s);
+    EXPECT_EQ(listNodes().back(), "swimscope");
+}
+
+TEST_P(Restart, NextRemoteEngineRejoinsThroughTheFormerPeers) {
+    startCluster();
+    world->connect({}, [](session::LiveSettings& live) { live.mode = events::AccessMode::Join; });
+    world->run(30s);
+    host().context.formerPeers = host().sessionState().peers;
+    apply(sim::Kill{1});
+    host().nodeConnections = 0;
+    world->kill();
+    host().restart(5s);
+    world->cluster.runFor(30s);
+    EXPECT_GT(host().nodeConnections, 0u);
+}
+
+TEST_P(Restart, NewClusterAtTheSeedKeepsTheRequirementOfEncryption) {
+    recordHistory({key});
+    startCluster(/*hasShortNames=*/true, {key});
+    observe(10s);
+    ASSERT_EQ(status().counts.alive, 5u);
+
+    startCluster(/*hasShortNames=*/true);
+    world->connect(settings, [this](session::LiveSettings& live) { live.keys = {key}; });
+    world->run(20s);
+    EXPECT_EQ(listNodes(), Names{});
+}
+
 TEST_P(Restart, KeepsTheHistoryWhileNoNodeResponds) {
     recordHistory();
     for (sim::HostId id = 1; id <= 4; ++id) {
@@ -122,6 +198,8 @@ TEST_P(Restart, RestoresNothingIfTheSeedLeadsToAnotherCluster) {
 
     EXPECT_EQ(listNodes(), (Names{"n1", "n2", "n3", "n4", "n5"}));
     EXPECT_TRUE(status().findings.empty());
+    observe(10s);
+    EXPECT_TRUE(status().resolvedFindings.empty());
     if (!GetParam()) {
         EXPECT_EQ(readSummary(path).observed.size(), 1u);
         EXPECT_EQ(readSummary(world->writer->state().location).nodes.size(), 5u);

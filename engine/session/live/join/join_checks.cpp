@@ -83,7 +83,8 @@ io::Task<> JoinChecks::receiveList(SeedSelector& selector, base::Instant since,
     const std::optional<JoinInput> input = co_await m_inbox.receiveAny(deadline);
     const auto* view = input ? std::get_if<poller::MemberViewRef>(&*input) : nullptr;
     if (view && (*view)->requestedAt >= since) {
-        selector.handleView(*view, m_monitor.status());
+        const bool isSeed = m_monitor.poller().isAddressOf(selector.seeds(), (*view)->address);
+        selector.handleView(*view, isSeed, m_monitor.status());
     }
 }
 

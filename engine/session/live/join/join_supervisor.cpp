@@ -113,6 +113,7 @@ io::Task<> JoinSupervisor::runAttempt() {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
                                .formerMembers = m_formerMembers,
+                               .isFirstJoin = m_sessionMembers->isEmpty(),
                                .comparesSeeds = !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
         if (selector.isClusterReplaced()) {
@@ -138,7 +139,7 @@ io::Task<> JoinSupervisor::runAttempt() {
         const std::vector targets = listDialTargets(selector);
         co_await dialAndReport(targets);
         if (hasPeers()) {
-            if (canBeSeed(m_request.seeds, selector.best()->address)) {
+            if (m_monitor.poller().isAddressOf(m_request.seeds, selector.best()->address)) {
                 m_settings.addJoinSeeds(m_request.seeds);
             }
             m_request = {};
@@ -360,7 +361,7 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
         const PlannedJoin planned =
             co_await checkAndPlan(clusters, loopbackIp, /*mergesClusters=*/false);
         SeedSelector selector({.name = name, .seeds = command.seeds, .formerMembers = members});
-        selector.handleView(clusters.front(), m_monitor.status());
+        selector.handleView(clusters.front(), /*isSeed=*/true, m_monitor.status());
         const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
         if (!isConfirmed) {
             co_return makeResult(
@@ -528,7 +529,7 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request) {
     m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
     if (!listSeeds().empty()) {
         reportStarted(m_started);
-        m_peers.addResponding();
+        m_peers.addResponding(*m_formerMembers);
     }
     restart(now);
 }
@@ -575,7 +576,7 @@ void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
         return;
     }
     // A seed may have moved to another cluster, so its list is compared with those of its peers.
-    m_peers.addResponding();
+    m_peers.addResponding(*m_formerMembers);
     restart(now);
     m_outbox.reply(id, true, base::phrase("Joining the cluster"));
 }
@@ -684,14 +685,14 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
     const bool isIdleMember = hasPeers() && !m_attempt.isExcluded && !m_task.isPending();
-    if (isIdleMember && m_node->filter().isApplicationElsewhere(*view) &&
-        canBeSeed(listSeeds(), view->address)) {
+    const bool isSeed = m_monitor.poller().isAddressOf(listSeeds(), view->address);
+    if (isIdleMember && isSeed && m_node->filter().isApplicationElsewhere(*view)) {
         m_task = runSeedRecheck();
     }
     if (matches && hasLiveProgramNode(*view, m_config.settings.name)) {
         m_facts.view = view;
     }
-    const bool isMergeSeed = m_config.settings.allowMerge && canBeSeed(listSeeds(), view->address);
+    const bool isMergeSeed = m_config.settings.allowMerge && isSeed;
     if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
         return;
     }
@@ -866,6 +867,13 @@ JoinFacts JoinSupervisor::currentFacts() const {
 bool JoinSupervisor::isProgramKnown() const {
     const JoinFacts facts = currentFacts();
     return facts.view && !planJoin(m_config, facts).plan.hasProgramRisk();
+}
+
+std::vector<std::string> JoinSupervisor::listRecentPeers() const {
+    std::vector<std::string> peers =
+        m_peers.hadPeers() ? m_peers.lastKnown() : m_config.context.formerPeers;
+    std::ranges::sort(peers);
+    return peers;
 }
 
 bool JoinSupervisor::hasCluster() const {

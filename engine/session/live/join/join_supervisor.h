@@ -103,6 +103,9 @@ public:
     const events::JoinPlan* pendingPlan() const;
     /// Returns the cluster's application as a value of `--app`. Empty before the first member list.
     const std::string& detectedApp() const { return m_detectedApp; }
+    /// Returns the sorted addresses of some recent peers. Until the node has had one, they are
+    /// SessionContext::formerPeers.
+    std::vector<std::string> listRecentPeers() const;
     /// Returns true if the node has peers, or waits for a cluster that has accepted its keys.
     bool hasCluster() const;
     /// Returns true if peers respond over TCP but their UDP packets do not reach this host.

@@ -99,9 +99,10 @@ bool PeerTracker::isLeaveAck(const swim::Node& node, const swim::PushPullDone& e
     return !isColocated(exchange.peer.ip) || areRemoteNodesDown();
 }
 
-void PeerTracker::addResponding() {
+void PeerTracker::addResponding(const KnownNodes& members) {
     for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
-        if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, m_settings.name)) {
+        if (m_lastKnown.size() < kMaxLastKnownPeers && isRespondingPeer(member, m_settings.name) &&
+            members.contains(member.name(), member.address())) {
             m_lastKnown.push_back(member.address().toString());
         }
     }

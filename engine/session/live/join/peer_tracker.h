@@ -34,9 +34,9 @@ public:
     /// Returns the addresses of the most recently seen live peers, which serve as additional seeds.
     const std::vector<std::string>& lastKnown() const { return m_lastKnown; }
     void updateLastKnown(const swim::Node& node);
-    /// Adds the members that respond to the poller to lastKnown(), so that the cluster observed so
-    /// far is joined even if its seeds are dead.
-    void addResponding();
+    /// Adds those of `members` that respond to the poller to lastKnown(), so that their cluster is
+    /// joined again even if its seeds are dead.
+    void addResponding(const KnownNodes& members);
     /// Returns true if one of `members` responds to the poller.
     bool hasRespondingPeer(const KnownNodes& members) const;
 

@@ -40,10 +40,6 @@ bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint
     return seedAddresses(seeds).contains(unmapped(address));
 }
 
-bool canBeSeed(const std::vector<std::string>& seeds, const base::Endpoint& address) {
-    return containsAddress(seeds, address) || std::ranges::any_of(seeds, isHostName);
-}
-
 SeedClusterCheck::SeedClusterCheck(const std::vector<std::string>& seeds)
     : m_hasHostName(std::ranges::any_of(seeds, isHostName)),
       m_enabled(m_hasHostName || seeds.size() > 1),

@@ -17,10 +17,6 @@ std::set<base::Endpoint> seedAddresses(const std::vector<std::string>& seeds);
 /// Returns true if one of the seeds has this address. Seeds given by host name never match.
 bool containsAddress(const std::vector<std::string>& seeds, const base::Endpoint& address);
 
-/// Returns true if one of the seeds has this address, or is a host name, which can have any
-/// address.
-bool canBeSeed(const std::vector<std::string>& seeds, const base::Endpoint& address);
-
 /// Checks before a join whether all seeds belong to the same cluster.
 class SeedClusterCheck {
 public:

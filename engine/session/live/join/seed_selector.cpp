@@ -37,10 +37,14 @@ std::optional<ClusterFilter::Rank> SeedSelector::rank(const poller::MemberView& 
     return std::nullopt;
 }
 
-void SeedSelector::handleView(const poller::MemberViewRef& view,
+void SeedSelector::handleView(const poller::MemberViewRef& view, bool isSeed,
                               const diagnosis::ClusterStatus& status) {
     // The poller keeps polling a cluster that the user has once fetched or tried to join.
-    if (isUnmonitored(*view, status) && !canBeSeed(seeds(), view->address)) {
+    if (!isSeed && isUnmonitored(*view, status)) {
+        return;
+    }
+    const bool isFormerMember = m_search.formerMembers->contains(view->expectedName, view->address);
+    if (m_search.isFirstJoin && !isSeed && !isFormerMember) {
         return;
     }
     // The last node of a cluster responds for a moment after it has left.
@@ -56,17 +60,17 @@ void SeedSelector::handleView(const poller::MemberViewRef& view,
     }
     const auto viewRank = rank(*view);
     if (!viewRank) {
-        if (canBeSeed(seeds(), view->address) && m_foreignSeeds.size() < kMaxSeedsChecked) {
+        if (isSeed && m_foreignSeeds.size() < kMaxSeedsChecked) {
             m_foreignSeeds[view->address] = view;
         }
         m_firstForeignList = m_firstForeignList.value_or(view->receivedAt);
         m_lastForeignList = view->receivedAt;
         return;
     }
-    if (!m_best || std::pair(*viewRank, containsAddress(seeds(), view->address)) >=
-                       std::pair(m_bestRank, containsAddress(seeds(), m_best->address))) {
+    if (!m_best || std::pair(*viewRank, isSeed) >= std::pair(m_bestRank, m_isBestSeed)) {
         m_best = view;
         m_bestRank = *viewRank;
+        m_isBestSeed = isSeed;
     }
 }
 

@@ -17,8 +17,11 @@ struct SeedSearch {
     /// The name of the local node.
     std::string name;
     std::vector<std::string> seeds;
-    /// See ClusterFilter. If there are none, the nodes of the first member list are added.
+    /// See ClusterFilter. If there are none, the nodes of a seed's first member list are added.
     std::shared_ptr<KnownNodes> formerMembers;
+    /// True if the session has not joined this cluster yet. Only the lists of the seeds and of
+    /// `formerMembers` then count, because the poller may know other nodes from a history.
+    bool isFirstJoin = false;
     /// True if the lists of all seeds are compared with each other.
     bool comparesSeeds = false;
 };
@@ -29,8 +32,10 @@ class SeedSelector {
 public:
     explicit SeedSelector(SeedSearch search);
 
-    /// `status` is the monitored cluster.
-    void handleView(const poller::MemberViewRef& view, const diagnosis::ClusterStatus& status);
+    /// `isSeed` is true if one of seeds() stands for the view's address. `status` is the monitored
+    /// cluster.
+    void handleView(const poller::MemberViewRef& view, bool isSeed,
+                    const diagnosis::ClusterStatus& status);
 
     const std::vector<std::string>& seeds() const { return m_search.seeds; }
     /// Returns the best matching list, or null.
@@ -55,6 +60,7 @@ private:
     SeedClusterCheck m_seedClusters;
     poller::MemberViewRef m_best;
     ClusterFilter::Rank m_bestRank;
+    bool m_isBestSeed = false;
     std::map<base::Endpoint, poller::MemberViewRef> m_foreignSeeds;
     std::optional<base::Instant> m_firstForeignList;
     base::Instant m_lastForeignList{};

@@ -54,7 +54,7 @@ ClusterMonitor::ClusterMonitor(base::Instant now, CurrentSettings& settings,
       m_analyzer(now, m_config.settings.app, environment, outbox),
       m_poller(m_config, environment),
       m_polls(m_config, m_poller, outbox),
-      m_history(m_config, m_poller, m_polls, m_analyzer),
+      m_history(m_config, m_poller, m_polls, m_analyzer, outbox),
       m_probes(m_config.settings, m_poller, m_analyzer, outbox),
       m_dispatcher(m_poller, environment.drawSeed()),
       m_seedChecker(m_config, m_poller),
@@ -241,6 +241,7 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
     if (m_polls.takeRoundRequest()) {
         m_analyzer.beginCatchUp(now);
     }
+    m_history.reportMovedNodes(now);
     for (poller::PollerEvent& event : m_poller.takeEvents(now)) {
         handleEvent(now, std::move(event), output);
     }
@@ -485,12 +486,9 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
 /// that is, from a non-seed that lists no known member and runs no registered instance. Such a list
 /// is displayed but not analyzed.
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
-    const auto isSeed = [&view](const auto& seed) { return seed.first == view.address; };
     const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
     const bool hasMonitoredCluster = m_config.settings.autoStart && !status().members.empty();
-    const bool mayBeSeed =
-        !m_config.seedNames.empty() || std::ranges::any_of(m_config.seedAddresses, isSeed);
-    if (!hasMonitoredCluster || mayBeSeed) {
+    if (!hasMonitoredCluster || m_poller.isAddressOf(m_config.pollSeeds, view.address)) {
         return false;
     }
     return std::none_of(view.rows.begin(), view.rows.end(), isKnown) &&

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "engine/recording/history_loader.h"
 #include "engine/session/live/monitor/live_analyzer.h"
@@ -17,10 +19,11 @@ namespace swimscope::session {
 /// 1. An unconfirmed history never reaches the analyzer, so it cannot affect the status or the
 ///    recording of another cluster.
 /// 2. If it requires encryption, plaintext is restricted from the first poll.
-/// 3. Its nodes are polled only if no seed responds, so the seeds decide if both clusters run.
-/// 4. The list of such a node is discarded unless it passes the identity check with addresses. A
-///    discarded list never reaches the local node, so it cannot lead to a join.
-/// 5. The first accepted list restores the history that it matches, and ends rules 3 and 4.
+/// 3. Its nodes are polled only if no seed responds, so the seeds decide if both clusters run. The
+///    user is then warned. A session that starts in Join mode never polls them.
+/// 4. The list of a saved node is discarded unless it passes the identity check with addresses.
+///    This also applies after a restore, where such a node counts as left.
+/// 5. The first accepted list restores the history that it matches, and ends rule 3.
 /// 6. The history of a remote engine is on the client, which responds to that list.
 ///    The analyzer is held until then, because it would begin new findings.
 ///
@@ -29,11 +32,12 @@ class HistoryRestorer {
 public:
     /// All arguments must outlive the restorer.
     HistoryRestorer(const SessionConfig& config, PollerHost& poller, PollSchedule& polls,
-                    LiveAnalyzer& analyzer)
+                    LiveAnalyzer& analyzer, EventOutbox& outbox)
         : m_config(config),
           m_poller(poller),
           m_polls(polls),
           m_analyzer(analyzer),
+          m_outbox(outbox),
           m_loader(config.settings.recording),
           m_answer(config.isRemote ? Answer::Expected : Answer::None) {}
 
@@ -43,6 +47,9 @@ public:
     /// Call it after the analyzer has received `view` and before the next evaluation, which would
     /// begin new findings instead of continuing the saved ones.
     void handleView(base::Instant now, const poller::MemberView& view);
+    /// Passes the nodes that rule 4 has found in another cluster to the analyzer. Call it before
+    /// the poller's events are handled.
+    void reportMovedNodes(base::Instant now);
     /// Restores a history that a remote client has identified, unless it is empty or one has been
     /// restored. Returns true if that has restarted the poll round.
     bool handleClientHistory(base::Instant now, const diagnosis::HistoryRestored& history);
@@ -59,6 +66,10 @@ private:
     bool restore(base::Instant now, const diagnosis::HistoryRestored& history,
                  const poller::MemberView* view);
     void confirm(base::Instant now, const poller::MemberView& view);
+    /// Polls the restored nodes that `view`, if any, lacks. Returns true if there are any.
+    bool pollRestoredNodes(const diagnosis::HistoryRestored& history,
+                           const poller::MemberView* view);
+    bool isSeed(const base::Endpoint& address) const;
     void requireEncryption();
     /// Returns an empty name outside Join mode.
     std::string_view localName() const;
@@ -67,9 +78,13 @@ private:
     PollerHost& m_poller;
     PollSchedule& m_polls;
     LiveAnalyzer& m_analyzer;
+    EventOutbox& m_outbox;
     recording::HistoryLoader m_loader;
     Answer m_answer;
     std::optional<diagnosis::HistoryRestored> m_unconfirmed;
+    std::vector<diagnosis::SavedMember> m_movedNodes;
+    /// True from the warning of rule 3 until a seed responds.
+    bool m_hasWarnedAboutSeeds = false;
     /// True once a history has been restored, and for a new cluster.
     bool m_isRestored = false;
     bool m_requiresEncryption = false;

@@ -191,4 +191,10 @@ std::optional<events::PollerMetrics> PollerHost::takeMetrics() {
         counters.wireBytesSent,  counters.wireBytesReceived};
 }
 
+bool PollerHost::isAddressOf(const std::vector<std::string>& seeds,
+                             const base::Endpoint& address) const {
+    return std::ranges::any_of(
+        seeds, [&](const std::string& seed) { return m_poller->isAddressOf(seed, address); });
+}
+
 }  // namespace swimscope::session

@@ -55,6 +55,9 @@ public:
     /// Returns the traffic counters if they have changed since the last call.
     std::optional<events::PollerMetrics> takeMetrics();
 
+    /// Returns true if one of `seeds` stands for `address`; see poller::Poller::isAddressOf().
+    bool isAddressOf(const std::vector<std::string>& seeds, const base::Endpoint& address) const;
+
 private:
     struct InstalledSecurity {
         std::vector<base::Bytes> keys;

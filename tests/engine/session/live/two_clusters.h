@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdlib>
 #include <deque>
 #include <map>
 #include <optional>
@@ -61,6 +62,7 @@ public:
         }
     }
 
+    sim::HostId id() const { return m_id; }
     bool isRunning() const { return !stoppedAt && !node->hasLeft(); }
     bool listsAsAlive(std::string_view member) const {
         const auto found = node->find(member);
@@ -260,5 +262,12 @@ private:
     const bool m_isSerf;
     base::Random m_random;
 };
+
+/// Returns the seeds 1 to `count`, or only SWIMSCOPE_SEED if it is set.
+inline auto separationSeeds(std::uint64_t count) {
+    const char* chosen = std::getenv("SWIMSCOPE_SEED");
+    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
+    return testing::Range(first, first + (chosen ? 1 : count));
+}
 
 }  // namespace swimscope::session

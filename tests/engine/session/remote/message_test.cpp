@@ -76,7 +76,8 @@ TEST(RemoteMessage, KeepsValues) {
                              .rateLimit = 20'000,
                              .allowAnySubnet = true,
                              .alwaysPing = true,
-                             .isPollingPaused = true};
+                             .isPollingPaused = true,
+                             .peers = {"10.0.0.2:7946"}};
     EXPECT_EQ(transmit(StateReport{state}).state, state);
     EXPECT_EQ(transmit(StateReport{}).state, SessionState());
 

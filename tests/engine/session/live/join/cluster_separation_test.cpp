@@ -1,6 +1,5 @@
 // Clusters that stay apart without Swimscope stay apart with it.
 
-#include <cstdlib>
 #include <iostream>
 
 #include <gtest/gtest.h>
@@ -602,13 +601,6 @@ TEST_P(RandomTakeover, WhileTheDialIsPending) {
     laptop.host.onAction = {};
     laptop.cluster.runFor(kConnectTimeout + drawTime(4s));
     takeOverAddresses();
-}
-
-/// Returns the seeds 1 to `count`, or only SWIMSCOPE_SEED if it is set.
-auto separationSeeds(std::uint64_t count) {
-    const char* chosen = std::getenv("SWIMSCOPE_SEED");
-    const std::uint64_t first = chosen ? std::strtoull(chosen, nullptr, 10) : 1;
-    return testing::Range(first, first + (chosen ? 1 : count));
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomSeparation, separationSeeds(8));

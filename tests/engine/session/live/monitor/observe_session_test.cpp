@@ -102,18 +102,6 @@ TEST(ObserveSession, AcknowledgesADeadNodeFromTheHistory) {
     observing.end();
 }
 
-TEST(ObserveSession, FindsPartitionedNodeFromHistory) {
-    SessionHarness here(memberSettings("here"));
-    SessionHarness there(memberSettings("there"));
-    LiveSettings settings = observerSettings(addressOf(here));
-    SessionHarness observing(settings, {.history = makeHistory("there", addressOf(there))});
-    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
-        const diagnosis::MemberStatus* member = now.status->find("there");
-        return now.status->find("here") && member && member->verdict() == diagnosis::Verdict::Alive;
-    }));
-    observing.end();
-}
-
 TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
