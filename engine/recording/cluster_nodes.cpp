@@ -129,7 +129,9 @@ bool ClusterNodes::handleList(base::Instant now, const IdentifyingNodes& list) {
             continue;
         }
         const std::string name(row.name());
-        if (find(row, /*comparesAddresses=*/true) != nullptr) {
+        // The node has moved. Serf keeps only the name of a node that has left.
+        const Node* known = find(row, /*comparesAddresses=*/false);
+        if (known && (known->address.ip.empty() || known->address == row.identity->address())) {
             m_nodes.erase(name);
         }
         m_foreign[name] = row.identity->address();

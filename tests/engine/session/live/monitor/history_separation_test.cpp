@@ -336,7 +336,7 @@ protected:
             moveAgent(cluster);
         } else {
             connect({pickRunning('a')->host, pickRunning('b')->host});
-            EXPECT_TRUE(listSaved() == listAgents('a') || listSaved() == listAgents('b'));
+            EXPECT_EQ(listSaved(), listAgents(m_owners.at(path())));
         }
         ASSERT_TRUE(areApart());
         observe(selectOther(cluster));
@@ -360,7 +360,7 @@ TEST_P(RandomHistories, EachHistoryHoldsOneClusterAndKeepsIt) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, RandomHistories, separationSeeds(12));
+INSTANTIATE_TEST_SUITE_P(Seeds, RandomHistories, separationSeeds(30));
 
 }  // namespace
 }  // namespace swimscope::session
