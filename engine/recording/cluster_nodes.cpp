@@ -48,8 +48,12 @@ ClusterNodes::ClusterNodes(std::span<const diagnosis::SavedMember> saved) {
     }
 }
 
+bool ClusterNodes::Overlap::passesIdentityCheck() const {
+    return shared > added || (shared > 1 && missing == 0);
+}
+
 bool ClusterNodes::Overlap::isContinuation() const {
-    return shared > std::min(added, missing);
+    return passesIdentityCheck() || shared - returned > std::min(added, missing);
 }
 
 const ClusterNodes::Node* ClusterNodes::find(const poller::ViewRow& row,
@@ -81,6 +85,9 @@ ClusterNodes::Overlap ClusterNodes::compare(const IdentifyingNodes& list,
         if (isLive || !node->isRunning) {
             ++overlap.shared;
         }
+        if (isLive && !node->isRunning) {
+            ++overlap.returned;
+        }
         if (node->isRunning || runningCount == 0) {
             --overlap.missing;
         }
@@ -91,8 +98,7 @@ ClusterNodes::Overlap ClusterNodes::compare(const IdentifyingNodes& list,
 std::size_t ClusterNodes::checkIdentity(const IdentifyingNodes& list,
                                         bool comparesAddresses) const {
     const Overlap overlap = compare(list, comparesAddresses);
-    const bool mayBeOneMovedNode = overlap.shared == 1 && overlap.added > 0;
-    return overlap.isContinuation() && !mayBeOneMovedNode ? overlap.shared : 0;
+    return overlap.passesIdentityCheck() ? overlap.shared : 0;
 }
 
 void ClusterNodes::add(const IdentifyingNodes& list) {

@@ -23,10 +23,11 @@
 ///   all known nodes count, because the whole cluster was down.
 ///
 /// Rules:
-/// 1. A list *continues* the cluster if more nodes are shared than replaced, which is the smaller
-///    of the added and the missing nodes. Growth and a partition replace no node.
-/// 2. After a gap in the observation, the *identity check* also rejects a list that adds nodes to a
-///    single shared one. That node may have moved to another cluster.
+/// 1. A list passes the *identity check* if more nodes are shared than added. It also passes if it
+///    shares several nodes and none is missing, because the cluster has then only grown.
+/// 2. While the cluster is observed, a list also *continues* it if more nodes have stayed than were
+///    replaced, which is the smaller of the added and the missing nodes. A shared node has not
+///    stayed if it returns after a stop, because it may have moved to another cluster.
 /// 3. Swimscope's nodes count on neither side, because one name and address can serve many
 ///    clusters. They are the local node and the nodes with Swimscope's tag or default name, since
 ///    most programs require metadata without that tag.
@@ -81,9 +82,12 @@ private:
     };
     struct Overlap {
         std::size_t shared = 0;
+        /// The shared nodes that had stopped, and are live in the list.
+        std::size_t returned = 0;
         std::size_t added = 0;
         std::size_t missing = 0;
 
+        bool passesIdentityCheck() const;
         bool isContinuation() const;
     };
 

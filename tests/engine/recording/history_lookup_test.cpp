@@ -49,13 +49,13 @@ TEST_F(HistoryLookup, RequiresTheLabelAndTheCommand) {
     EXPECT_EQ(find(inFolder({.label = "../eu", .via = "ssh b"}), makeNodes("abcde")), "");
 }
 
-TEST_F(HistoryLookup, RequiresMoreSharedNodesThanReplacedOnes) {
+TEST_F(HistoryLookup, RequiresMostNodesOfTheListOrAllOfTheHistory) {
     const RecordingSettings settings = inFolder({});
     const std::string saved = record(settings, "abcd");
     for (const char* names : {"abcd", "abcx", "a", "ab", "abx", "abcdstuvwxyz"}) {
         EXPECT_EQ(find(settings, makeNodes(names)), saved) << names;
     }
-    for (const char* names : {"abxy", "ax", "awxyz", "abvwxyz", "x"}) {
+    for (const char* names : {"abxy", "abcwxyz", "ax", "awxyz", "abvwxyz", "x"}) {
         EXPECT_EQ(find(settings, makeNodes(names)), "") << names;
     }
 }

@@ -199,6 +199,17 @@ io::Task<base::Result<std::vector<poller::MemberViewRef>>> JoinChecks::pollSeeds
     co_return views;
 }
 
+io::Task<> JoinChecks::awaitAnySeed(std::vector<std::string> seeds) {
+    for (;;) {
+        const auto polled = co_await pollSeeds(seeds);
+        if (polled) {
+            co_return;
+        }
+        m_diagnoser.diagnose(seeds, polled.error().phrase());
+        co_await m_inbox.wait(kSeedBackoffMax);
+    }
+}
+
 io::Task<bool> JoinChecks::isRunningAt(std::string name, base::Endpoint address) {
     fetch({address.toString()});
     const base::Instant deadline = m_inbox.now() + kPreJoinPollTimeout;

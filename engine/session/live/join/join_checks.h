@@ -36,6 +36,9 @@ public:
     io::Task<base::Result<std::vector<poller::MemberViewRef>>> pollSeeds(
         std::vector<std::string> seeds);
 
+    /// Returns once one of `seeds` has responded, and reports the reason until then.
+    io::Task<> awaitAnySeed(std::vector<std::string> seeds);
+
     /// Returns true if a node with this name responds at `address`.
     io::Task<bool> isRunningAt(std::string name, base::Endpoint address);
     /// Returns the risk that `name` belongs to a Serf agent of the cluster of `view`, in any state.

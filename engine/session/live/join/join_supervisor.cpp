@@ -108,6 +108,10 @@ io::Task<> JoinSupervisor::runAttempt() {
         }
         co_return;
     }
+    if (!m_request.seeds.empty() && !m_peers.hadPeers()) {
+        // The session's earlier seeds must not stand in for those that the command has named.
+        co_await m_checks.awaitAnySeed(m_request.seeds);
+    }
     base::Duration backoff = kSeedBackoffMin;
     while (!m_result) {
         SeedSelector selector({.name = m_config.settings.name,

@@ -60,7 +60,11 @@ void SeedSelector::handleView(const poller::MemberViewRef& view, bool isSeed,
     }
     const auto viewRank = rank(*view);
     if (!viewRank) {
-        if (isSeed && m_foreignSeeds.size() < kMaxSeedsChecked) {
+        // Only a seed can lead the session to another cluster.
+        if (!isSeed) {
+            return;
+        }
+        if (m_foreignSeeds.size() < kMaxSeedsChecked) {
             m_foreignSeeds[view->address] = view;
         }
         m_firstForeignList = m_firstForeignList.value_or(view->receivedAt);

@@ -47,7 +47,7 @@ public:
     bool isConfident() const;
     /// Returns true if `view` still identifies the cluster as well as best() did.
     bool confirms(const poller::MemberView& view) const;
-    /// Returns true if only foreign lists have arrived, for kClusterReplacedTime.
+    /// Returns true if only foreign lists of seeds have arrived, for kClusterReplacedTime.
     bool isClusterReplaced() const;
     const SeedClusterCheck& seedClusters() const { return m_seedClusters; }
 

@@ -148,6 +148,22 @@ TEST_P(HistorySeparation, MovedNodeIsNeitherAPartitionNorDown) {
     EXPECT_EQ(listFindings(), Texts());
 }
 
+TEST_P(HistorySeparation, MostNodesMoveWhileTheClusterIsObserved) {
+    connect({1});
+    const std::string staging = path();
+    for (const int host : {2, 3, 4}) {
+        find(host)->leave();
+    }
+    run(70s);
+    for (const int host : {2, 3, 4}) {
+        start(host, 'b');
+    }
+    run(3min);
+    EXPECT_EQ(listSaved(), listAgents('a'));
+    connect({11});
+    EXPECT_NE(path(), staging);
+}
+
 TEST_P(HistorySeparation, GroupsOfOneHistoryAreAPartition) {
     connect({1});
     const std::string before = path();
@@ -232,7 +248,23 @@ TEST_P(HistorySeparation, FusedHistoryOfAnEarlierReleaseNeverLeadsToAJoin) {
 
     start(1, 'c', "first");
     EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
+
+    find(1)->stop();
+    run(5min);
+    EXPECT_FALSE(laptop.hasReported("another cluster")) << laptop.transcript();
     EXPECT_FALSE(hasBListedLaptop());
+}
+
+TEST_P(HistorySeparation, JoinCommandDoesNotFallBackOnTheFormerCluster) {
+    laptop.start();
+    ASSERT_TRUE(awaitLaptopInA());
+    laptop.execute(SetModeCommand{AccessMode::Observe});
+    run(10s);
+    laptop.host.nodeConnections = 0;
+    laptop.execute(JoinCommand{{ClusterAgent::addressOf(99).toString()}});
+    run(2min);
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_TRUE(laptop.hasReported("10.8.0.99")) << laptop.transcript();
 }
 
 /// Changes two clusters of one to five nodes at random, and connects to them in between.
