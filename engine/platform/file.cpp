@@ -3,6 +3,7 @@
 #include <array>
 #include <atomic>
 #include <cerrno>
+#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -50,6 +51,17 @@ std::error_code writeToPipe(const std::string& path, std::string_view text) {
         std::this_thread::sleep_for(kPipeRetryDelay);
     }
     return make_error_code(std::errc::broken_pipe);
+}
+
+/// Returns N for a path such as /dev/fd/N or /proc/self/fd/N, and -1 for any other path.
+int parseDescriptorPath(const std::filesystem::path& path) {
+    int fd = -1;
+    std::error_code ignored;
+    if (std::filesystem::equivalent(path.parent_path(), "/dev/fd", ignored)) {
+        const std::string name = path.filename().string();
+        std::from_chars(name.data(), name.data() + name.size(), fd);
+    }
+    return fd;
 }
 
 /// Returns the end of a chain of symbolic links. Unlike with canonical(), it need not exist.
@@ -225,8 +237,8 @@ std::error_code FileReplacement::commit() {
 
 std::error_code writeFile(const std::string& path, std::string_view text, NewFileMode mode) {
     if (struct stat file{}; ::stat(path.c_str(), &file) == 0) {
-        // /dev/stdout can lead to a regular file, to which the shell appends other output too.
-        for (const int fd : {STDOUT_FILENO, STDERR_FILENO}) {
+        // A descriptor can refer to a regular file, to which the shell appends other output too.
+        for (const int fd : {parseDescriptorPath(path), STDOUT_FILENO, STDERR_FILENO}) {
             if (struct stat stream{}; ::fstat(fd, &stream) == 0 && isSameFile(file, stream)) {
                 return writeToDescriptor(fd, text);
             }

@@ -62,9 +62,9 @@ private:
     std::optional<Descriptor> m_file;
 };
 
-/// Writes directly if `path` is a pipe or the standard output or error of this process, and
-/// otherwise through a FileReplacement. Returns std::errc::broken_pipe if a pipe has no reader for
-/// three seconds. Other layers call base::writeFile().
+/// Writes directly if `path` is a pipe, /dev/fd/N or the standard output or error of this process,
+/// and otherwise through a FileReplacement. Returns std::errc::broken_pipe if a pipe has no reader
+/// for three seconds. Other layers call base::writeFile().
 std::error_code writeFile(const std::string& path, std::string_view text, NewFileMode mode);
 
 /// Creates an empty file that only its owner can access, and appends a unique suffix to `path`.

@@ -137,6 +137,14 @@ TEST_F(WrittenFile, CanBeRedirectedStandardOutput) {
     EXPECT_EQ(folder.read("output"), "earlier output, new contents");
 }
 
+TEST_F(WrittenFile, CanBeAnOpenDescriptor) {
+    for (const std::string prefix : {"/dev/fd/", "/proc/self/fd/"}) {
+        const Descriptor file = openForAppending(folder.write("output", "earlier output, "));
+        EXPECT_FALSE(writeNew(prefix + std::to_string(file.get())));
+        EXPECT_EQ(folder.read("output"), "earlier output, new contents") << prefix;
+    }
+}
+
 TEST(FileLock, DeletesOnlyALockFile) {
     const test::ScratchFolder folder;
     ASSERT_FALSE(createPrivateFile(folder / "left-by-a-crash"));
