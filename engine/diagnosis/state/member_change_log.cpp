@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/base/redactor.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/status/tag_changes.h"
 
@@ -129,9 +130,14 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
 
 void MemberChangeLog::addIdentityChange(base::Instant at, const wire::Identity& before,
                                         const wire::Identity& now) {
-    if (!isSameMetadata(before.meta(), now.meta())) {
+    // Metadata from a history has asterisks in place of known keys, which is not a change.
+    std::string meta(base::asText(now.meta()));
+    if (!base::containsKnownKey(base::asText(before.meta()))) {
+        meta = base::maskKnownKeys(meta);
+    }
+    if (!isSameMetadata(before.meta(), base::asBytes(meta))) {
         add(Change::Kind::TagsChanged, Severity::Info, at, now.name(),
-            formatTagChanges(before.meta(), now.meta()));
+            formatTagChanges(before.meta(), base::asBytes(meta)));
     }
     if (!before.address().isSameAddress(now.address())) {
         add(Change::Kind::Moved, Severity::Info, at, now.name(),

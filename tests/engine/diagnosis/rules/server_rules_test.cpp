@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/base/redactor.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/products/products.h"
 #include "tests/support/analyzer_fixture.h"
@@ -847,6 +848,26 @@ TEST(ServerRules, ChangedNodeIdIsOnlyAnEvent) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
     EXPECT_EQ(takeServerChanges(scenario, Change::Kind::TagsChanged),
               std::vector<std::string>{"s2: changed id from s2 to new"});
+}
+
+TEST(ServerRules, KeyThatWasMaskedInTheHistoryIsNotAChangedTag) {
+    const std::string key = "key in a tag 001";
+    const std::string nextKey = "key in a tag 002";
+    base::registerKeys(std::vector{base::toBytes(key), base::toBytes(nextKey)});
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["s1"]["secret"] = base::maskKnownKeys(key);
+    pool.running["s2"]["secret"] = base::maskKnownKeys(key);
+    pool.running["s3"]["secret"] = key;
+    pollConsul(scenario, {pool});
+    pool.running["s1"]["secret"] = key;
+    pool.running["s2"]["secret"] = key;
+    pool.running["s2"]["id"] = "new";
+    pool.running["s3"]["secret"] = nextKey;
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(takeServerChanges(scenario, Change::Kind::TagsChanged),
+              (std::vector<std::string>{"s2: changed id from s2 to new",
+                                        "s3: changed secret from " + key + " to " + nextKey}));
 }
 
 TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
