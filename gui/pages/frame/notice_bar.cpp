@@ -56,7 +56,7 @@ NoticeBar::NoticeBar(QWidget* headline, const FindingsModel& findings, QWidget& 
     m_panel->hide();
     m_toggle->setAccessibleName(tr("More"));
     connect(m_toggle, &QToolButton::clicked, this, [this] {
-        m_wantsExpansion = !m_wantsExpansion.value_or(m_headline->isHidden());
+        m_wantsExpansion = !m_wantsExpansion.value_or(startsExpanded());
         arrange();
     });
     connect(&findings, &FindingsModel::statusUpdated, this,
@@ -116,10 +116,12 @@ void NoticeBar::followAlarm(const FindingsModel& findings) {
     const Acknowledgment alarm = findings.headline().acknowledgment();
     const bool isAlarm = findings.headline().isAlarm() && !alarm.isSet;
     const std::optional<std::string> id = isAlarm ? alarm.findingId : std::nullopt;
-    if (id == m_alarmId) {
+    const bool isCritical = id && findings.headline().health() == diagnosis::Health::Critical;
+    if (id == m_alarmId && isCritical == m_isAlarmCritical) {
         return;
     }
     m_alarmId = id;
+    m_isAlarmCritical = isCritical;
     m_active.removeOne(m_headline);
     if (id) {
         m_active.prepend(m_headline);
@@ -132,6 +134,14 @@ QList<QWidget*> NoticeBar::listByUrgency() const {
     items.removeIf([](const QWidget* item) { return item->isHidden(); });
     std::ranges::stable_sort(items, std::greater(), rateUrgency);
     return items;
+}
+
+bool NoticeBar::startsExpanded() const {
+    if (m_headline->isHidden()) {
+        return true;
+    }
+    return m_isAlarmCritical &&
+           rateUrgency(listByUrgency().value(0)) == NoticeUrgency::DismissibleWarning;
 }
 
 int NoticeBar::findLineWidth(const Banner& banner) const {
@@ -154,7 +164,7 @@ void NoticeBar::arrange() {
     const qsizetype hiddenCount = (isShared ? banners : items).size() - 1;
     const bool hasMore =
         hiddenCount > 0 || (lead != nullptr && !lead->fitsOnLine(findLineWidth(*lead)));
-    const bool isExpanded = hasMore && m_wantsExpansion.value_or(m_headline->isHidden());
+    const bool isExpanded = hasMore && m_wantsExpansion.value_or(startsExpanded());
     if (isExpanded && !m_headline->isHidden()) {
         lead = nullptr;
     }

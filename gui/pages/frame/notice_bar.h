@@ -19,7 +19,8 @@ class FindingsModel;
 ///
 /// If the row omits anything, a button expands all banners. The bar then grows, so that it covers
 /// no control. The banners start expanded while the headline is hidden, because they then explain
-/// why the page has no current data.
+/// why the page has no current data. They also start expanded, below the headline, if a dismissible
+/// warning would hide a critical alarm.
 class NoticeBar final : public QFrame {
     Q_DECLARE_TR_FUNCTIONS(NoticeBar)
 
@@ -41,6 +42,7 @@ private:
     void followAlarm(const FindingsModel& findings);
     /// Returns the items of m_active that are not hidden, the most urgent first.
     QList<QWidget*> listByUrgency() const;
+    bool startsExpanded() const;
     void arrange();
     /// Returns the width of the collapsed `banner` in pixels.
     int findLineWidth(const Banner& banner) const;
@@ -57,6 +59,7 @@ private:
     QList<QWidget*> m_active;
     /// The finding of the headline's alarm, unless the alarm is acknowledged.
     std::optional<std::string> m_alarmId;
+    bool m_isAlarmCritical = false;
     /// The user's choice, which lasts until no banner is active.
     std::optional<bool> m_wantsExpansion;
     bool m_keepsEmptyRow = true;

@@ -60,6 +60,30 @@ private Q_SLOTS:
         QVERIFY(isClickable(app.find<QWidget>("noticeToggle")));
     }
 
+    void aCriticalAlarmIsShownAboveAnUnreadWarning() {
+        WindowFixture app;
+        app.window->resize(760, 480);
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = {app.cluster.seed()};
+        QCOMPARE(app.window->startSession(settings), QString());
+        app.advance();
+        Banner& notice = *static_cast<NoticeBar&>(app.find<QFrame>("noticeBar")).addBanner("seed");
+        notice.setMessage({.severity = Banner::Severity::Warning,
+                           .text = QString("word ").repeated(40) + "end",
+                           .isDismissible = true});
+        for (const char* node : {"db-1", "api-1", "web-2"}) {
+            app.cluster.kill(node);
+        }
+        QVERIFY(app.cluster.advanceUntil([&] {
+            return app.bridge->liveHeadline().health() == swimscope::diagnosis::Health::Critical;
+        }));
+        const auto& headline = app.find<QWidget>("headlineBar");
+        QTRY_VERIFY(headline.isVisible() && notice.isVisible());
+        QTRY_VERIFY(findArea(headline).center().y() < findArea(notice).top());
+        QVERIFY(notice.findChild<QLabel*>("bannerText")->text().endsWith("end"));
+    }
+
     void findingsAndNoticesLeaveThePageInPlace_data() {
         QTest::addColumn<QSize>("size");
         QTest::newRow("normal") << QSize(1280, 720);
