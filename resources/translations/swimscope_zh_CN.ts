@@ -13163,10 +13163,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>历史记录涵盖 %1 至 %2。文件内容最多可能超出所选范围 10 分钟。</translation>
         </message>
         <message>
-            <source>The file contains the names, addresses, tags and metadata of the nodes, their member lists, and the RTTs, events and findings. For Alertmanager, it contains the matchers of silences and the start of their comments. It never contains encryption keys.</source>
-            <translation>文件包含各节点的名称、地址、标签、元数据和成员表，以及 RTT、事件和诊断。对于 Alertmanager，文件还包含静默的匹配条件及其备注的开头部分。文件绝不包含加密密钥。</translation>
-        </message>
-        <message>
             <source>The file can contain message payloads.</source>
             <translation>文件可能包含消息载荷。</translation>
         </message>
@@ -13183,8 +13179,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>请在历史记录的范围内选择时间段</translation>
         </message>
         <message>
-            <source>Only the owner can read the file (mode 0600).</source>
-            <translation>只有所有者可以读取该文件（权限 0600）。</translation>
+            <source>The file contains the names, addresses, tags and metadata of the nodes, their member lists, and the RTTs, events and findings. For Alertmanager, it contains the matchers of silences and the start of their comments. The gossip keys that Swimscope used are masked, but tags can contain other secrets.</source>
+            <translation>文件包含各节点的名称、地址、标签、元数据和成员表，以及 RTT、事件和诊断。对于 Alertmanager，文件还包含静默的匹配条件及其备注的开头部分。Swimscope 使用过的 gossip 密钥会被屏蔽，但标签中可能含有其他机密信息。</translation>
+        </message>
+        <message>
+            <source>Only you can read a new file. A replaced file keeps its permissions.</source>
+            <translation>新文件只有所有者可以读取。被替换的文件保留原有权限。</translation>
         </message>
     </context>
     <context>
@@ -13324,10 +13324,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>每个集群的大小上限（MB）</translation>
         </message>
         <message>
-            <source>The history contains node names, addresses and tags, but never encryption keys. Data beyond either limit is deleted, oldest first. If saving is off, a session&apos;s history stays in memory until Swimscope quits or connects again.</source>
-            <translation>历史记录包含节点名称、地址和标签，但绝不包含加密密钥。超出任一限制时，将从最早的数据开始删除。如果关闭保存，会话的历史记录仅保留在内存中，直到 Swimscope 退出或再次连接。</translation>
-        </message>
-        <message>
             <source>Save</source>
             <translation>保存</translation>
         </message>
@@ -13364,6 +13360,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Loading…</source>
             <translation>正在加载…</translation>
+        </message>
+        <message>
+            <source>The history contains node names, addresses and tags. The gossip keys that Swimscope uses are masked. Data beyond either limit is deleted, oldest first. If saving is off, a session&apos;s history stays in memory until Swimscope quits or connects again.</source>
+            <translation>历史记录包含节点名称、地址和标签。Swimscope 使用的 gossip 密钥会被屏蔽。超出任一限制时，将从最早的数据开始删除。如果关闭保存，会话的历史记录仅保留在内存中，直到 Swimscope 退出或再次连接。</translation>
         </message>
     </context>
     <context>

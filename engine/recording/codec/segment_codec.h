@@ -13,7 +13,7 @@ namespace swimscope::recording {
 /// the names, identities and member lists of earlier ones, and each events::StatusUpdated is stored
 /// as the difference from the previous one. Not thread-safe.
 ///
-/// An allow-list decides what is written. Encryption keys are never written. Session events that
+/// An allow-list decides what is written. Known gossip keys are masked. Session events that
 /// repeat an input are omitted.
 class SegmentEncoder {
 public:

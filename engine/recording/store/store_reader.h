@@ -76,7 +76,7 @@ public:
     /// commit, and earlier results are a prefix of it.
     base::Result<base::Bytes> readSegment(std::int64_t id);
 
-    /// Writes `range` to one self-contained file with mode 0600, replacing `path` atomically. The
+    /// Writes `range` to one self-contained file (mode 0600 if new), replacing it atomically. The
     /// file contains whole segments, so it can start and end up to 10 minutes outside `range`.
     base::Status exportRange(TimeRange range, const std::string& path);
 

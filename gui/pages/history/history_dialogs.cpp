@@ -171,11 +171,12 @@ HistorySettingsDialog::HistorySettingsDialog(const HistoryPreferences& preferenc
          makeHistoryForm({{tr("Maximum age (days)"), m_days},
                           {tr("Maximum size per cluster (MB)"), m_megabytes}}),
          m_payloads,
-         makeHistoryNote(*this, "historyNote",
-                         tr("The history contains node names, addresses and tags, but never "
-                            "encryption keys. Data beyond either limit is deleted, oldest first. "
-                            "If saving is off, a session's history stays in memory until Swimscope "
-                            "quits or connects again.")),
+         makeHistoryNote(
+             *this, "historyNote",
+             tr("The history contains node names, addresses and tags. The gossip keys that "
+                "Swimscope uses are masked. Data beyond either limit is deleted, oldest first. "
+                "If saving is off, a session's history stays in memory until Swimscope "
+                "quits or connects again.")),
          makeHairline(this), makeColumnLayout(nullptr, {m_size, m_location}, {.spacing = 4})},
         clear, tr("Save"));
 }
@@ -225,15 +226,16 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
              *this, "exportContents",
              tr("The file contains the names, addresses, tags and metadata of the "
                 "nodes, their member lists, and the RTTs, events and findings. For Alertmanager, "
-                "it contains the matchers of silences and the start of their comments. It never "
-                "contains encryption keys."),
+                "it contains the matchers of silences and the start of their comments. The gossip "
+                "keys that Swimscope used are masked, but tags can contain other secrets."),
              nullptr),
          info.hasPayloads ? makeHistoryNote(*this, "exportPayloads",
                                             tr("The file can contain message payloads."), "warning")
                           : makeHistoryNote(*this, "exportPayloads",
                                             tr("The file contains no message payloads."), nullptr),
          makeHistoryNote(*this, "exportPermissions",
-                         tr("Only the owner can read the file (mode 0600)."), nullptr)},
+                         tr("Only you can read a new file. A replaced file keeps its permissions."),
+                         nullptr)},
         all, tr("Export…"));
     requireValidRange(m_from, m_until, m_extent, accept);
     setRange({std::max(initial.from, m_extent.from), std::min(initial.until, m_extent.until)});
