@@ -12,7 +12,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/json/json.h"
 #include "engine/wire/checksum.h"

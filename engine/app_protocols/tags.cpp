@@ -4,7 +4,7 @@
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/member_role.h"
-#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/payload/msgpack_json.h"
 #include "engine/app_protocols/serf/msgpack.h"
 #include "engine/base/text_list.h"
 

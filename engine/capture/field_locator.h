@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/capture/packet_description.h"
 
 /// Sets Field::range in the descendants of a field that has bytes. The decoders report no

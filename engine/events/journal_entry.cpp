@@ -5,7 +5,7 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/base/check.h"
 #include "engine/base/format.h"
 #include "engine/base/text_list.h"

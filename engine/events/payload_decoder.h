@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 
 namespace swimscope::events {
 

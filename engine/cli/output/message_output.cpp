@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "engine/base/format.h"
 #include "engine/base/redactor.h"
 #include "engine/cli/output/feed_text.h"

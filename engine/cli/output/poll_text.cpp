@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/base/natural_order.h"
 #include "engine/base/text_list.h"

@@ -5,7 +5,7 @@
 #include <span>
 
 #include "engine/app_protocols/display_tags.h"
-#include "engine/app_protocols/nested_fields.h"
+#include "engine/app_protocols/payload/nested_fields.h"
 #include "engine/base/format.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_table.h"

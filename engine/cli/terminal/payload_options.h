@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "engine/base/result.h"
 
 namespace swimscope::cli {

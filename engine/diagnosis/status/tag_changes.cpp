@@ -2,7 +2,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/diagnosis/status/formatting.h"
 
 namespace swimscope::diagnosis {

@@ -1,7 +1,7 @@
 #include "engine/products/serf/serf_product.h"
 
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/payload/msgpack_json.h"
 #include "engine/app_protocols/serf/serf_message.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/products/serf/serf_rules.h"

@@ -4,7 +4,7 @@
 
 #include "engine/app_protocols/envelope/envelope.h"
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/serf/coordinate.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/base/format.h"

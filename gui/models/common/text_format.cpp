@@ -5,7 +5,7 @@
 #include <QTextDocument>
 #include <algorithm>
 
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"

@@ -7,8 +7,8 @@
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/json_marker.h"
-#include "engine/app_protocols/payload.h"
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "engine/app_protocols/tags.h"
 
 namespace swimscope::gui {

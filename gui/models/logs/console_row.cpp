@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/app_protocols/nested_fields.h"
+#include "engine/app_protocols/payload/nested_fields.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"

@@ -5,7 +5,7 @@
 #include <span>
 
 #include "engine/app_protocols/display_tags.h"
-#include "engine/app_protocols/nested_fields.h"
+#include "engine/app_protocols/payload/nested_fields.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
 #include "gui/models/common/engine_text.h"

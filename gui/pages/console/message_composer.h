@@ -4,7 +4,7 @@
 #include <QList>
 #include <optional>
 
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
 #include "gui/pages/console/recipient_field.h"

@@ -7,7 +7,7 @@
 #include <memory>
 #include <optional>
 
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 
 class QComboBox;
 class QLabel;

@@ -6,7 +6,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload_codec.h"
+#include "engine/app_protocols/payload/payload_codec.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/products/products.h"
 #include "tests/support/alertmanager_state.h"

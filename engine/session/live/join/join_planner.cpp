@@ -7,7 +7,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/base/seed.h"
 #include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"

@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "engine/app_protocols/encoded_value.h"
-#include "engine/app_protocols/field_notation.h"
+#include "engine/app_protocols/payload/encoded_value.h"
+#include "engine/app_protocols/payload/field_notation.h"
 
 /// Converts between Go's encoding/gob and JSON. Callable from any thread.
 ///

@@ -1,9 +1,9 @@
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/payload.h"
-#include "engine/app_protocols/payload_codec.h"
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_codec.h"
 
 namespace swimscope::app_protocols {
 namespace {

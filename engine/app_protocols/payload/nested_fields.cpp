@@ -1,13 +1,13 @@
-#include "engine/app_protocols/nested_fields.h"
+#include "engine/app_protocols/payload/nested_fields.h"
 
 #include <algorithm>
 #include <string>
 #include <utility>
 
-#include "engine/app_protocols/go_time.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/payload_codec.h"
+#include "engine/app_protocols/payload/go_time.h"
+#include "engine/app_protocols/payload/payload_codec.h"
 #include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {

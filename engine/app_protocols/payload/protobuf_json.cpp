@@ -1,4 +1,4 @@
-#include "engine/app_protocols/protobuf_json.h"
+#include "engine/app_protocols/payload/protobuf_json.h"
 
 #include <algorithm>
 #include <bit>
@@ -11,8 +11,8 @@
 
 #include <google/protobuf/io/coded_stream.h>
 
-#include "engine/app_protocols/json_scalars.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/json_scalars.h"
 
 namespace swimscope::app_protocols {
 

@@ -1,4 +1,4 @@
-#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/payload/msgpack_json.h"
 
 #include <bit>
 #include <cfloat>
@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/json_scalars.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/json_scalars.h"
 #include "engine/app_protocols/serf/msgpack.h"
 #include "engine/json/json.h"
 #include "engine/wire/msgpack_scanner.h"

@@ -1,14 +1,14 @@
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 
 #include <algorithm>
 
 #include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/gob_json.h"
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/nested_fields.h"
-#include "engine/app_protocols/payload_codec.h"
+#include "engine/app_protocols/payload/gob_json.h"
+#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload_codec.h"
 #include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {

@@ -1,4 +1,4 @@
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/payload.h"
 
 #include <gtest/gtest.h>
 

@@ -1,13 +1,13 @@
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/nested_fields.h"
-#include "engine/app_protocols/payload_codec.h"
-#include "engine/app_protocols/protobuf_json.h"
+#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload_codec.h"
+#include "engine/app_protocols/payload/protobuf_json.h"
 
 namespace swimscope::app_protocols {
 

@@ -1,4 +1,4 @@
-#include "engine/app_protocols/msgpack_json.h"
+#include "engine/app_protocols/payload/msgpack_json.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/app_protocols/json_scalars.h"
+#include "engine/app_protocols/payload/json_scalars.h"
 
 #include <charconv>
 #include <cmath>

@@ -1,13 +1,13 @@
-#include "engine/app_protocols/payload_codec.h"
+#include "engine/app_protocols/payload/payload_codec.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/gob_json.h"
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/msgpack_json.h"
-#include "engine/app_protocols/protobuf_json.h"
+#include "engine/app_protocols/payload/gob_json.h"
+#include "engine/app_protocols/payload/msgpack_json.h"
+#include "engine/app_protocols/payload/protobuf_json.h"
 
 namespace swimscope::app_protocols {
 

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string_view>
 
-#include "engine/app_protocols/field_notation.h"
-#include "engine/app_protocols/payload.h"
+#include "engine/app_protocols/payload/field_notation.h"
+#include "engine/app_protocols/payload/payload.h"
 
 /// Looks into the Base64 strings of JSON and the bytes of msgpack, protobuf and gob. All functions
 /// accept untrusted input and are thread-safe.

@@ -3,8 +3,8 @@
 #include <optional>
 #include <vector>
 
-#include "engine/app_protocols/encoded_value.h"
-#include "engine/app_protocols/field_notation.h"
+#include "engine/app_protocols/payload/encoded_value.h"
+#include "engine/app_protocols/payload/field_notation.h"
 
 /// Converts between protobuf and JSON without a schema. Callable from any thread.
 ///

@@ -1,4 +1,4 @@
-#include "engine/app_protocols/gob_json.h"
+#include "engine/app_protocols/payload/gob_json.h"
 
 #include <algorithm>
 #include <bit>
@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/json_scalars.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/json_scalars.h"
 
 // The documentation of the package encoding/gob specifies the format.
 namespace swimscope::app_protocols {

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/app_protocols/encoded_value.h"
-#include "engine/app_protocols/field_notation.h"
+#include "engine/app_protocols/payload/encoded_value.h"
+#include "engine/app_protocols/payload/field_notation.h"
 
 namespace swimscope::app_protocols {
 

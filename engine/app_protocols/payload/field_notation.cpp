@@ -1,4 +1,4 @@
-#include "engine/app_protocols/field_notation.h"
+#include "engine/app_protocols/payload/field_notation.h"
 
 #include <algorithm>
 #include <map>

@@ -4,9 +4,9 @@
 #include <span>
 #include <string_view>
 
-#include "engine/app_protocols/field_notation.h"
-#include "engine/app_protocols/payload.h"
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/field_notation.h"
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_source.h"
 
 /// The table of payload formats, from which payload.h detects a format and payload_source.h
 /// converts it. All functions accept untrusted input and are thread-safe.

@@ -1,9 +1,9 @@
-#include "engine/app_protocols/nested_fields.h"
+#include "engine/app_protocols/payload/nested_fields.h"
 
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload_source.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "engine/base/random.h"
 #include "engine/base/redactor.h"
 

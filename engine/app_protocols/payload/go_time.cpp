@@ -1,4 +1,4 @@
-#include "engine/app_protocols/go_time.h"
+#include "engine/app_protocols/payload/go_time.h"
 
 #include <chrono>
 #include <cstdint>
