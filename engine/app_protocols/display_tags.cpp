@@ -1,65 +1,23 @@
 #include "engine/app_protocols/display_tags.h"
 
 #include <algorithm>
-#include <charconv>
-#include <locale>
-#include <map>
 #include <optional>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "engine/app_protocols/app_protocol.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/tags.h"
 #include "engine/json/json.h"
-#include "engine/wire/checksum.h"
 
 namespace swimscope::app_protocols {
 
 namespace {
 
 constexpr std::size_t kMaxCanonicalDepth = 32;
-
-/// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
-std::string normalizeNumber(std::string_view word) {
-    constexpr std::size_t kExactDigits = 15;
-    // The libc++ of macOS lacks std::from_chars() for floating-point numbers.
-    std::istringstream stream{std::string(word)};
-    stream.imbue(std::locale::classic());
-    double number = 0;
-    if (word.size() > kExactDigits || !(stream >> number) || !stream.eof()) {
-        return std::string(word);
-    }
-    char text[32];
-    return {
-        text,
-        std::to_chars(text, std::end(text), number, std::chars_format::general, kExactDigits).ptr};
-}
-
-void sortEntriesUpTo(json::Value& value, std::size_t depth) {
-    const auto isNumber = [](const json::Value& child) { return child.type == json::Type::Number; };
-    if (depth == 0) {
-        return;
-    }
-    for (json::Value& child : value.children) {
-        sortEntriesUpTo(child, depth - 1);
-    }
-    if (value.type == json::Type::Object) {
-        std::ranges::stable_sort(value.children, {}, &json::Value::key);
-    } else if (std::ranges::none_of(value.children, isNumber)) {
-        std::multimap<std::string, json::Value> byText;
-        for (json::Value& child : std::exchange(value.children, {})) {
-            std::string text = json::write(child);
-            byText.emplace(std::move(text), std::move(child));
-        }
-        for (auto& entry : byText) {
-            value.children.push_back(std::move(entry.second));
-        }
-    }
-}
 
 void flattenObject(const json::Value& object, const std::string& prefix, Tags& fields) {
     for (const json::Value& member : object.children) {
@@ -97,16 +55,6 @@ bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
            measureDepth(payload.value) <= maxDepth;
 }
 
-std::optional<std::string> writeCanonical(DecodedPayload& payload) {
-    if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
-        return std::nullopt;
-    }
-    canonicalize(payload.value);
-    return json::write(payload.value);
-}
-
-}  // namespace
-
 void canonicalize(json::Value& value) {
     if (value.type == json::Type::Number) {
         value.text = normalizeNumber(value.text);
@@ -117,6 +65,8 @@ void canonicalize(json::Value& value) {
         canonicalize(child);
     }
 }
+
+}  // namespace
 
 PayloadFormat detectPayloadFormat(base::BytesView payload) {
     if (payload.empty()) {
@@ -135,18 +85,11 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
 
 std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
     DecodedPayload payload = decodePayload(bytes);
-    return writeCanonical(payload);
-}
-
-void sortEntries(json::Value& value) {
-    sortEntriesUpTo(value, kMaxCanonicalDepth);
-}
-
-std::uint32_t digestByValue(base::BytesView bytes) {
-    DecodedPayload payload = decodePayload(bytes);
-    const std::optional<std::string> json = writeCanonical(payload);
-    return json ? wire::crc32(base::asBytes(*json)) + payload.typeByte.value_or(0)
-                : wire::crc32(bytes);
+    if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
+        return std::nullopt;
+    }
+    canonicalize(payload.value);
+    return json::write(payload.value);
 }
 
 Tags readDisplayTags(base::BytesView meta) {

@@ -40,13 +40,5 @@ Tags readDisplayTags(base::BytesView meta);
 /// equal text. A type byte is skipped. Returns nullopt for other input and above kMaxDecodedBytes.
 /// Callable from any thread.
 std::optional<std::string> toCanonicalJson(base::BytesView bytes);
-/// Sorts the keys of `value` and normalizes its numbers as toCanonicalJson() does.
-void canonicalize(json::Value& value);
-/// Sorts the members of all objects and the elements of all arrays in `value`, for a comparison
-/// that ignores their order. Arrays with a number keep their order. Callable from any thread.
-void sortEntries(json::Value& value);
-/// Returns a CRC-32 of toCanonicalJson() and the type byte, or else of the bytes. Go encodes maps
-/// in random order.
-std::uint32_t digestByValue(base::BytesView bytes);
 
 }  // namespace swimscope::app_protocols

@@ -5,6 +5,7 @@
 #include <map>
 #include <tuple>
 
+#include "engine/app_protocols/limits.h"
 #include "engine/base/format.h"
 #include "engine/diagnosis/state/app_state_tracker.h"
 #include "engine/diagnosis/status/formatting.h"
@@ -140,11 +141,18 @@ private:
             return a.nodes.size() == b.nodes.size() ? a.nodes < b.nodes
                                                     : a.nodes.size() > b.nodes.size();
         });
-        table.summary =
-            m_groups.size() == 1
-                ? counted(nodes, "Application state of {0} node",
-                          "Application state: equal on all {0} nodes")
-                : phrase("Application state: {0} versions on {1} nodes", m_groups.size(), nodes);
+        if (m_groups.size() > 1) {
+            table.summary =
+                phrase("Application state: {0} versions on {1} nodes", m_groups.size(), nodes);
+        } else if (diagnosis::haveDifferentStateBytes(m_sources.views)) {
+            table.summary = phrase(
+                "Application state: equal on {0} nodes (the same entries in another order or "
+                "encoding)",
+                nodes);
+        } else {
+            table.summary = counted(nodes, "Application state of {0} node",
+                                    "Application state: equal on all {0} nodes");
+        }
         m_report.tables.push_back(std::move(table));
     }
 
@@ -171,6 +179,14 @@ private:
         if (!m_incompleteNodes.empty()) {
             notes.push_back(phrase("The state of {0} is incomplete and was not compared.",
                                    base::formatList(m_incompleteNodes)));
+        }
+        const auto isTooLarge = [](const auto& entry) {
+            return entry.second.version.size > app_protocols::kMaxDecodedBytes;
+        };
+        if (std::ranges::count_if(m_groups, isTooLarge) > 1) {
+            notes.push_back(
+                phrase("States above 1 MiB are compared as bytes, so the same entries "
+                       "in another order appear as different versions."));
         }
         if (m_sources.views.size() > 1 && !m_report.tables.empty() &&
             m_sources.now != base::Instant()) {

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/app_protocols/payload/comparison.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -39,6 +40,27 @@ QString breakLongLines(const QString& text) {
             line = line.sliced(length);
         }
         lines << line.toString();
+    }
+    return lines.join(u'\n');
+}
+
+std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByteArray& payload) {
+    // The last difference can exceed the limit, and the count of the others must still fit.
+    const std::optional<app_protocols::PayloadDifferences> differences =
+        app_protocols::listDifferences(toBytesView(base), toBytesView(payload), kMaxShownChars / 2);
+    if (!differences) {
+        return std::nullopt;
+    }
+    // A recording of version 0.7.0 has such states in different groups.
+    if (differences->lines.empty()) {
+        return PayloadView::tr("The states have the same entries in another order or encoding.");
+    }
+    QStringList lines;
+    for (const std::string& line : differences->lines) {
+        lines << QString::fromStdString(line);
+    }
+    if (differences->omitted > 0) {
+        lines << PayloadView::tr("Further differences: %1").arg(differences->omitted);
     }
     return lines.join(u'\n');
 }
@@ -167,16 +189,19 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
     m_base = base;
     m_productId = productId;
     m_json = formatPayloadAsJson(payload, productId);
+    m_differences = base ? formatDifferencesByKey(*base, payload) : std::nullopt;
     Format best = Json;
     if (!m_json) {
         best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
     }
-    if (m_defaultFormat != best) {
+    if (m_defaultFormat != best || (m_differences && m_formats[Text]->isChecked())) {
         m_defaultFormat = best;
         m_formats[best]->setChecked(true);
     }
     setDisabledReason(*m_formats[Json],
                       reasonIf(!m_json, tr("The payload is not in a known format")));
+    setDisabledReason(*m_formats[Text],
+                      reasonIf(m_differences.has_value(), tr("The states are compared by key")));
     m_copy->setEnabled(!payload.isEmpty());
     showPayload();
 }
@@ -188,33 +213,26 @@ QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
         return formatHexDump(part, m_bytesPerLine, start);
     }
     if (m_formats[Json]->isChecked()) {
-        if (const auto json = formatPayloadAsJson(bytes, m_productId,
-                                                  m_base ? KeyOrder::Sorted : KeyOrder::AsSent)) {
+        if (const auto json = formatPayloadAsJson(bytes, m_productId)) {
             return json->text;
         }
     }
     return TextFormat::escapeForDisplay(part.toStdString());
 }
 
-/// Like format(), but sorts the entries of a structured payload, or else the lines.
-QString PayloadView::formatSorted(const QByteArray& bytes, qsizetype start) const {
-    if (const auto json = m_formats[Json]->isChecked() ? formatSortedJson(bytes) : std::nullopt) {
-        return *json;
-    }
-    QStringList lines = format(bytes, start).split(u'\n');
-    lines.sort();
-    return lines.join(u'\n');
-}
-
 /// A Go program that ranges over a map lists equal entries in a random order. The order can also
 /// have a meaning, so the text states that it differs.
-QString PayloadView::formatDifferences(qsizetype start) const {
+QString PayloadView::formatLineDifferences(qsizetype start) const {
     QString diff = formatLineDiff(format(*m_base, start), format(m_payload, start));
     if (m_formats[Hex]->isChecked()) {
         return diff;
     }
-    const QString sorted =
-        formatLineDiff(formatSorted(*m_base, start), formatSorted(m_payload, start));
+    const auto formatSorted = [&](const QByteArray& bytes) {
+        QStringList lines = format(bytes, start).split(u'\n');
+        lines.sort();
+        return lines.join(u'\n');
+    };
+    const QString sorted = formatLineDiff(formatSorted(*m_base), formatSorted(m_payload));
     if (countChangedLines(sorted) >= countChangedLines(diff)) {
         return diff;
     }
@@ -225,7 +243,9 @@ QString PayloadView::formatDifferences(qsizetype start) const {
 void PayloadView::showPayload() {
     QString text;
     bool isPartial = false;
-    if (m_base) {
+    if (m_differences && m_formats[Json]->isChecked()) {
+        text = *m_differences;
+    } else if (m_base) {
         // Large payloads are compared from shortly before their first difference.
         constexpr qsizetype kBlock = 4096;
         isPartial = !m_formats[Json]->isChecked() &&
@@ -234,7 +254,7 @@ void PayloadView::showPayload() {
             std::ranges::mismatch(std::as_const(m_payload), std::as_const(*m_base)).in1 -
             m_payload.cbegin();
         const qsizetype start = isPartial ? equal / kBlock * kBlock : 0;
-        text = formatDifferences(start);
+        text = formatLineDifferences(start);
     } else {
         text = format(m_payload, 0);
     }

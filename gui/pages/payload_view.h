@@ -39,8 +39,7 @@ private:
     enum Format { Json, Text, Hex };
 
     QString format(const QByteArray& bytes, qsizetype start) const;
-    QString formatSorted(const QByteArray& bytes, qsizetype start) const;
-    QString formatDifferences(qsizetype start) const;
+    QString formatLineDifferences(qsizetype start) const;
     void fitHexToWidth();
     void fitHeightToText();
     void showPayload();
@@ -54,6 +53,8 @@ private:
     QByteArray m_payload;
     std::string m_productId;
     std::optional<QByteArray> m_base;
+    /// The differences from `m_base` by key. Unset unless both payloads are structured.
+    std::optional<QString> m_differences;
     std::optional<PayloadJson> m_json;
     std::optional<Format> m_defaultFormat;
 };

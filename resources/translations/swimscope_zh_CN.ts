@@ -9853,6 +9853,14 @@
             <source>Cannot write to the temporary folder: {0}</source>
             <translation>无法写入临时文件夹：{0}</translation>
         </message>
+        <message>
+            <source>Application state: equal on {0} nodes (the same entries in another order or encoding)</source>
+            <translation>应用状态：{0} 个节点一致（条目相同，但顺序或编码不同）</translation>
+        </message>
+        <message>
+            <source>States above 1 MiB are compared as bytes, so the same entries in another order appear as different versions.</source>
+            <translation>超过 1 MiB 的状态按字节比较，因此条目相同但顺序不同的状态会显示为不同版本。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -14532,6 +14540,18 @@ Samples: %4 (latest %5 ago)</source>
             <source>The order of the entries differs, so they are compared after sorting.</source>
             <translation>条目顺序不同，因此先排序再比较。</translation>
         </message>
+        <message>
+            <source>The states have the same entries in another order or encoding.</source>
+            <translation>这些状态的条目相同，但顺序或编码不同。</translation>
+        </message>
+        <message>
+            <source>Further differences: %1</source>
+            <translation>其他差异：%1</translation>
+        </message>
+        <message>
+            <source>The states are compared by key</source>
+            <translation>状态按键比较</translation>
+        </message>
     </context>
     <context>
         <name>StatePage</name>
@@ -14558,10 +14578,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>No node has returned a current state.</source>
             <translation>尚无节点返回当前状态。</translation>
-        </message>
-        <message>
-            <source>The nodes return no application state. A memberlist program supplies its state in Delegate.LocalState.</source>
-            <translation>节点未返回应用状态。memberlist 程序通过 Delegate.LocalState 提供其状态。</translation>
         </message>
         <message>
             <source>%1 of %2</source>
@@ -14614,6 +14630,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Filter</source>
             <translation>过滤</translation>
+        </message>
+        <message>
+            <source>The polls returned no application state. A poll calls Delegate.LocalState with join=false, so it does not show state that a program returns only during a join.</source>
+            <translation>轮询未返回应用状态。轮询以 join=false 调用 Delegate.LocalState，因此不会显示程序仅在加入时返回的状态。</translation>
         </message>
     </context>
     <context>

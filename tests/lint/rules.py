@@ -70,8 +70,9 @@ FRONT_END_TYPES = {
     "swim": "CommandId Counters DurationStats Member PayloadLimits State Versions".split(),
     "poller": ("CheckEndpoint CheckScope FetchMembers MemberView MemberViewRef PollCluster "
                "PollScope PollerCommand SampleGossip StopPolling UndecodedPart ViewRow").split(),
-    "app_protocols": ("DecodedPayload EncodedPayload MemberRole PayloadFormat PayloadReading "
-                      "PayloadSource SerfQuery SerfStatus SerfType Tags UserEvent UserQuery").split(),
+    "app_protocols": ("DecodedPayload EncodedPayload MemberRole PayloadDifferences PayloadFormat "
+                      "PayloadReading PayloadSource SerfQuery SerfStatus SerfType Tags UserEvent "
+                      "UserQuery").split(),
 }
 PROTOCOL_TYPE = re.compile(rf"\b({'|'.join(FRONT_END_TYPES)})::([A-Z]\w*)")
 INTERNAL_EVENTS = re.compile(

@@ -5,8 +5,10 @@
 #include <span>
 
 #include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/app_protocols/payload/nested_fields.h"
 #include "engine/base/format.h"
+#include "engine/base/redactor.h"
 #include "engine/cli/output/json_line.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/cli/output/wall_time.h"
@@ -26,25 +28,47 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
         return row.missingReason.english();
     }
     const base::BytesView bytes = *row.payload;
-    // Sorted keys make the states of two nodes comparable.
-    app_protocols::DecodedPayload decoded = app_protocols::decodeWithFields(bytes);
+    // A preview alone does not decode a large state.
+    const app_protocols::DecodedPayload decoded = app_protocols::decodeWithFields(bytes);
     if (!decoded.isStructured() || decoded.isGuess()) {
         return app_protocols::previewWithFields(bytes, limit).english();
     }
-    app_protocols::canonicalize(decoded.value);
     return app_protocols::previewPayload(base::asBytes(json::write(decoded.value)), limit)
         .english();
 }
 
+/// Returns the differences by key from `base` to `row`, or nullopt unless both are structured.
+std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& base,
+                                                  const diagnosis::StateRow& row) {
+    if (!base.payload || !row.payload) {
+        return std::nullopt;
+    }
+    const std::optional<app_protocols::PayloadDifferences> differences =
+        app_protocols::listDifferences(*base.payload, *row.payload, kMaxPrintedStateBytes);
+    if (!differences) {
+        return std::nullopt;
+    }
+    std::string text = "\nState of " + base::formatList(row.nodes).english() +
+                       " (+), compared with " + base::formatList(base.nodes).english() + " (-):\n";
+    for (const std::string& line : differences->lines) {
+        text +=
+            "    " + base::truncateText(base::maskKnownKeys(line), kMaxPrintedStateBytes) + "\n";
+    }
+    if (differences->omitted > 0) {
+        text += "    Further differences: " + std::to_string(differences->omitted) + "\n";
+    }
+    return text;
+}
+
 /// Returns one text per row. If the states are too long, their common beginning is omitted.
-std::vector<std::string> formatStates(std::span<const diagnosis::StateRow> rows) {
+std::vector<std::string> formatWholeStates(const std::vector<const diagnosis::StateRow*>& rows) {
     constexpr std::size_t kMaxComparedBytes = 1 << 20;
     constexpr std::size_t kContextBytes = 40;
     std::vector<std::string> texts;
     std::size_t shared = rows.size() > 1 ? kMaxComparedBytes : 0;
     bool isTooLong = false;
-    for (const diagnosis::StateRow& row : rows) {
-        const std::string& text = texts.emplace_back(formatStatePayload(row, kMaxComparedBytes));
+    for (const diagnosis::StateRow* row : rows) {
+        const std::string& text = texts.emplace_back(formatStatePayload(*row, kMaxComparedBytes));
         const auto difference = std::ranges::mismatch(text, texts.front()).in1;
         shared = std::min(shared, static_cast<std::size_t>(difference - text.begin()));
         if (text.size() > kMaxPrintedStateBytes) {
@@ -62,6 +86,26 @@ std::vector<std::string> formatStates(std::span<const diagnosis::StateRow> rows)
         text = base::truncateText(text, kMaxPrintedStateBytes);
     }
     return texts;
+}
+
+/// Formats the first state, and for each other state its differences, or else its content.
+std::string formatStates(std::span<const diagnosis::StateRow> rows) {
+    std::vector<const diagnosis::StateRow*> wholeRows{&rows.front()};
+    std::string differences;
+    for (const diagnosis::StateRow& row : rows.subspan(1)) {
+        if (const std::optional<std::string> text = formatStateDifferences(rows.front(), row)) {
+            differences += *text;
+        } else {
+            wholeRows.push_back(&row);
+        }
+    }
+    const std::vector<std::string> states = formatWholeStates(wholeRows);
+    std::string text;
+    for (std::size_t i = 0; i < states.size(); ++i) {
+        text += "\nState of " + base::formatList(wholeRows[i]->nodes).english() + ":\n    " +
+                states[i] + "\n";
+    }
+    return text + differences;
 }
 
 std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle& style) {
@@ -84,17 +128,11 @@ std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle
     std::string footer;
     if (table.payloads == Payloads::Events) {
         rows[0].emplace_back("PAYLOAD");
-    }
-    const std::vector<std::string> states =
-        formatStates(std::span(table.rows).first(table.payloads == Payloads::States ? count : 0));
-    for (std::size_t i = 0; i < count; ++i) {
-        const diagnosis::StateRow& row = table.rows[i];
-        if (table.payloads == Payloads::Events) {
-            rows[i + 1].emplace_back(formatStatePayload(row, kMaxPrintedEventBytes));
-        } else if (table.payloads == Payloads::States) {
-            footer += "\nState of " + base::formatList(row.nodes).english() + ":\n    " +
-                      states[i] + "\n";
+        for (std::size_t i = 0; i < count; ++i) {
+            rows[i + 1].emplace_back(formatStatePayload(table.rows[i], kMaxPrintedEventBytes));
         }
+    } else if (table.payloads == Payloads::States) {
+        footer = formatStates(std::span(table.rows).first(count));
     }
     if (count < table.rows.size()) {
         footer += "Use --json for all " + std::to_string(table.rows.size()) + " rows.\n";

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
@@ -20,6 +20,20 @@ std::optional<StateVersion> identifyState(const poller::MemberView& view) {
     }
     return StateVersion{view.userState.size(), app_protocols::digestByValue(view.userState),
                         view.receivedAt};
+}
+
+bool haveDifferentStateBytes(const std::vector<poller::MemberViewRef>& views) {
+    const base::Bytes* previous = nullptr;
+    for (const poller::MemberViewRef& view : views) {
+        if (view->state || view->partial || view->userState.empty()) {
+            continue;
+        }
+        if (previous != nullptr && *previous != view->userState) {
+            return true;
+        }
+        previous = &view->userState;
+    }
+    return false;
 }
 
 void AppStateTracker::updateVersion(const poller::MemberView& view) {

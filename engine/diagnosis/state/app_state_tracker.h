@@ -18,6 +18,8 @@ using UndecodedParts = std::map<std::string, std::vector<poller::UndecodedPart>,
 
 /// Returns the size and digest of an opaque state, or nullopt if the state cannot be compared.
 std::optional<StateVersion> identifyState(const poller::MemberView& view);
+/// Returns true if the opaque states in `views` have different bytes. Ignores a view without them.
+bool haveDifferentStateBytes(const std::vector<poller::MemberViewRef>& views);
 
 /// Determines the cluster's product, passes each decoded state to the tracker of its application,
 /// and compares opaque states by their digests.

@@ -331,7 +331,13 @@ private:
         const State state = nodes == views.size() ? State::Checked : State::Partial;
         const bool isLasting =
             m_status.at >= states.differsSince().value_or(m_status.at) + kMaxConvergenceTime;
-        if (digests.size() == 1 && !isLasting) {
+        const bool isEqual = digests.size() == 1 && !isLasting;
+        if (isEqual && haveDifferentStateBytes(views)) {
+            add(Kind::UserState, state,
+                phrase("Application state: equal on {0} nodes (the same entries in another order "
+                       "or encoding)",
+                       nodes));
+        } else if (isEqual) {
             add(Kind::UserState, state, phrase("Application state: equal on {0} nodes", nodes));
         } else if (oldestPoll - lastChange >= kLastingStateDifference) {
             add(Kind::UserState, State::Partial,

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/message_kind.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/base/redactor.h"
 #include "engine/recording/codec/list_mapping.h"
 #include "engine/recording/codec/mapping.h"

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/payload/nested_fields.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
@@ -17,25 +16,20 @@ namespace {
 
 using DiffLines = std::span<const QString>;
 
-/// Ignores a trailing comma, which a JSON value gains when another value is appended.
-QStringView diffKey(QStringView line) {
-    return line.startsWith(u' ') && line.endsWith(u',') ? line.chopped(1) : line;
-}
-
 /// Returns the number of lines on each side before the nearest common line.
 std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines after) {
     QHash<QStringView, std::size_t> inBefore;
     QHash<QStringView, std::size_t> inAfter;
     for (std::size_t i = 0; i < std::max(before.size(), after.size()); ++i) {
         if (i < before.size()) {
-            const QStringView line = diffKey(before[i]);
+            const QStringView line = before[i];
             if (inAfter.contains(line)) {
                 return {i, inAfter[line]};
             }
             inBefore.insert(line, inBefore.value(line, i));
         }
         if (i < after.size()) {
-            const QStringView line = diffKey(after[i]);
+            const QStringView line = after[i];
             if (inBefore.contains(line)) {
                 return {inBefore[line], i};
             }
@@ -48,7 +42,7 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
 }  // namespace
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
-                                               std::string_view productId, KeyOrder order) {
+                                               std::string_view productId) {
     const app_protocols::DecodedPayload decoded =
         events::decodeMessage(toBytesView(payload), productId);
     if (!decoded.isStructured()) {
@@ -59,22 +53,9 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
         shown =
             app_protocols::revealFields(toBytesView(payload), decoded).value_or(std::move(shown));
     }
-    if (order == KeyOrder::Sorted &&
-        decoded.format != app_protocols::DecodedPayload::Format::Protobuf) {
-        app_protocols::canonicalize(shown);
-    }
     return PayloadJson{translatePhrase(decoded.describeFormat()),
                        QString::fromStdString(json::write(shown, json::Layout::Indented)),
                        QString::fromStdString(json::write(decoded.value, json::Layout::Indented))};
-}
-
-std::optional<QString> formatSortedJson(const QByteArray& payload) {
-    app_protocols::DecodedPayload decoded = app_protocols::decodeWithFields(toBytesView(payload));
-    if (!decoded.isStructured()) {
-        return std::nullopt;
-    }
-    app_protocols::sortEntries(decoded.value);
-    return QString::fromStdString(json::write(decoded.value, json::Layout::Indented));
 }
 
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {
@@ -104,7 +85,7 @@ QString formatLineDiff(const QString& before, const QString& after) {
         }
     };
     while (!left.empty() || !right.empty()) {
-        const auto ends = std::ranges::mismatch(left, right, {}, diffKey, diffKey);
+        const auto ends = std::ranges::mismatch(left, right);
         DiffLines common(right.begin(), ends.in2);
         left = left.subspan(common.size());
         right = right.subspan(common.size());

@@ -16,17 +16,9 @@ struct PayloadJson {
     QString outerText;
 };
 
-/// Sorted keys make two payloads comparable. The fields of protobuf are never sorted.
-enum class KeyOrder { AsSent, Sorted };
-
 /// Returns nullopt unless events::decodeMessage() finds a structured format.
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
-                                               std::string_view productId = {},
-                                               KeyOrder order = KeyOrder::AsSent);
-
-/// Returns indented JSON in which the order of keys and entries does not depend on the payload, or
-/// nullopt unless the payload is structured.
-std::optional<QString> formatSortedJson(const QByteArray& payload);
+                                               std::string_view productId = {});
 
 /// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first
 /// offset.

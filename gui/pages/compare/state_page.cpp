@@ -208,8 +208,9 @@ void StatePage::setReport(diagnosis::StateReport report) {
     const bool hasViews = m_findings.status() && m_findings.status()->matrix.responderCount() > 0;
     m_empty->setText(
         firstReason({notes, reasonIf(!hasViews, tr("No node has returned a current state.")),
-                     tr("The nodes return no application state. A memberlist program supplies its "
-                        "state in Delegate.LocalState.")}));
+                     tr("The polls returned no application state. A poll calls "
+                        "Delegate.LocalState with join=false, so it does not show state that a "
+                        "program returns only during a join.")}));
     m_empty->setVisible(count == 0);
     m_content->setVisible(count > 0);
     showTable();

@@ -48,7 +48,7 @@ TEST(StateReport, GroupsJsonAndMsgpackByValue) {
                         makeStateView("c", "\x82\xa1y\x92\x02\x03\xa1x\x01"),
                         makeStateView("d", R"({"x":"1","y":[2,3]})"),
                         makeStateView("e", R"({"x":1,"y":[3,2]})"), makeStateView("f", "")}});
-    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b and c;d;e;f;");
+    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b, c and e;d;f;");
     EXPECT_TRUE(describeState({{makeStateView("a", "")}}).tables.empty());
 }
 
@@ -120,6 +120,33 @@ TEST(StateReport, ALastingDifferenceIsACheckAndNotAFinding) {
     }
     EXPECT_TRUE(poll(1, "blue").starts_with("Application state differs and keeps changing"));
     EXPECT_TRUE(scenario.findings().empty());
+}
+
+TEST(StateReport, AnotherOrderIsNeitherAVersionNorAChange) {
+    const std::string color = "\x0a\x08\x0a\x01k\x12\x03red";
+    const std::string size = "\x0a\x07\x0a\x01s\x12\x02XL";
+    test::AnalyzerFixture scenario;
+    for (int round = 0; round < 40; ++round) {
+        test::pollWithUserState(scenario, {"a", "b"}, 1, [&](const std::string& node) {
+            return base::toBytes((node == "a") == (round % 2 == 0) ? color + size : size + color);
+        });
+    }
+    const diagnosis::ClusterStatus& status = scenario.status();
+    const std::string expected =
+        "Application state: equal on 2 nodes (the same entries in another order or encoding)";
+    const auto check = std::ranges::find(status.checks, diagnosis::Check::Kind::UserState,
+                                         &diagnosis::Check::kind);
+    ASSERT_NE(check, status.checks.end());
+    EXPECT_EQ(check->text.english(), expected);
+    const StateReport report = describeState({status.applicationViews(), {}, status.stateVersions});
+    EXPECT_EQ(report.tables.at(0).summary.english(), expected);
+    EXPECT_TRUE(std::holds_alternative<std::monostate>(report.tables[0].rows.at(0).cells[2].value));
+}
+
+TEST(StateReport, NotesThatLargeStatesAreComparedAsBytes) {
+    const StateReport report = describeState(
+        {{makeStateView("a", "", {2'000'000, 1}), makeStateView("b", "", {2'000'000, 2})}});
+    EXPECT_TRUE(report.notes.at(0).english().starts_with("States above 1 MiB are compared as"));
 }
 
 TEST(StateReport, AMetadataChangeNamesItsFields) {

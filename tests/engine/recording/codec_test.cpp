@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/app_protocols/serf/coordinate.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"

@@ -92,11 +92,8 @@ TEST(Payload, NeverShowsKeys) {
     EXPECT_FALSE(decodePayload(encode(query)).isStructured());
 }
 
-TEST(Payload, MetadataAndStateUseTheSameDecoder) {
+TEST(Payload, MetadataCanHaveATypeByte) {
     EXPECT_EQ(readDisplayTags(base::asBytes("\x01{\"zone\":\"a\"}")), (Tags{{"zone", "a"}}));
-    const auto digest = [](const char* text) { return digestByValue(base::asBytes(text)); };
-    EXPECT_EQ(digest("\x01{\"a\":1,\"b\":2}"), digest("\x01{\"b\":2,\"a\":1}"));
-    EXPECT_NE(digest("\x01{\"a\":1}"), digest("\x02{\"a\":1}"));
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 #include <QSignalSpy>
 #include <QTableView>
 
-#include "engine/app_protocols/display_tags.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/diagnosis/analyzer.h"
 #include "engine/products/products.h"
 #include "gui/models/status/findings_model.h"
@@ -56,11 +56,18 @@ private Q_SLOTS:
         page.table().selectRow(1);
         QCOMPARE(page.findChild<QComboBox*>()->findText("Compare with b"), -1);
         page.findChild<QComboBox*>()->setCurrentText("Compare with a");
-        QCOMPARE(content(page), "  {\n    \"k\": 1,\n-   \"v\": 2\n+   \"v\": 3\n  }");
+        QCOMPARE(content(page), "- v: 2\n+ v: 3");
         poll({makeView("a", "one"), makeView("b", "two")});
         QTRY_COMPARE(content(page), "- one\n+ two");
         m_findings.clear();
         QVERIFY(!page.table().isVisible());
+    }
+
+    void claimsNoAbsenceOfStateThatPollsCannotSee() {
+        StatePage page(m_findings, m_clock);
+        page.show();
+        poll({makeView("a", "")});
+        QTRY_VERIFY(page.findChild<QLabel*>("stateEmpty")->text().contains("only during a join"));
     }
 
     void findsTheNodesThatHaveAKey() {
