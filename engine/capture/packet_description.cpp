@@ -61,7 +61,7 @@ Phrase appendPreview(const Phrase& text, base::BytesView payload) {
         return text;
     }
     return phrase("{0}: {1}", text,
-                  app_protocols::previewWithFields(payload, kSummaryPreviewChars));
+                  app_protocols::previewPayloadTree(payload, kSummaryPreviewChars));
 }
 
 Phrase nameLayer(Kind kind) {

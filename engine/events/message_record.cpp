@@ -126,14 +126,14 @@ base::Phrase previewMessagePayload(const MessageRecord& message, std::size_t max
     const std::string& productId = message.header->productId;
     const auto description = products::all().find(productId).describeMessage(payload);
     if (!description) {
-        return app_protocols::previewWithFields(payload, maxChars);
+        return app_protocols::previewPayloadTree(payload, maxChars);
     }
     if (!description->summary.empty()) {
         return description->summary;
     }
     const app_protocols::DecodedPayload decoded = decodeMessage(payload, productId);
     if (!decoded.isStructured()) {
-        return app_protocols::previewWithFields(payload, maxChars);
+        return app_protocols::previewPayloadTree(payload, maxChars);
     }
     return base::verbatim(
         base::printable(base::truncateText(json::write(decoded.value), maxChars)));

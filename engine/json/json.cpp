@@ -36,7 +36,6 @@ public:
     explicit ValueBuilder(std::size_t maxDepth) : m_maxDepth(maxDepth) {}
 
     Value take() { return std::move(m_open.front().children.front()); }
-    std::optional<std::size_t> errorOffset() const { return m_errorOffset; }
 
     bool null() override { return add({}); }
     bool boolean(bool value) override { return add(makeBool(value)); }
@@ -64,9 +63,7 @@ public:
     bool start_array(std::size_t) override { return open(Type::Array); }
     bool end_object() override { return close(); }
     bool end_array() override { return close(); }
-    bool parse_error(std::size_t bytesRead, const std::string&,
-                     const nlohmann::json::exception&) override {
-        m_errorOffset = bytesRead - 1;
+    bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) override {
         return false;
     }
 
@@ -92,7 +89,6 @@ private:
     std::vector<Value> m_open{Value{}};
     std::string m_key;
     std::size_t m_count = 0;
-    std::optional<std::size_t> m_errorOffset;
 };
 
 /// Returns true for the characters that the library leaves unescaped but a reader could misread.
@@ -131,6 +127,11 @@ void appendExactString(std::string& out, std::string_view text) {
     constexpr std::string_view kLetters = "\"\\nrt";
     out += '"';
     while (!text.empty()) {
+        if (isUnescapedAscii(text.front())) {
+            out += text.front();
+            text.remove_prefix(1);
+            continue;
+        }
         const std::size_t length =
             std::max<std::size_t>(base::utf8SequenceLength(base::asBytes(text)), 1);
         if (const std::size_t index = kEscaped.find(text.front()); index != kEscaped.npos) {
@@ -157,12 +158,17 @@ void appendValue(std::string& out, const Value& value, Layout layout, std::size_
         return;
     }
     if (value.type == Type::Call) {
-        const Value& argument = value.children.front();
-        out += value.text + '(';
-        if (argument.type == Type::String) {
-            appendExactString(out, argument.text);
-        } else {
-            appendValue(out, argument, layout, depth);
+        out += value.text;
+        out += '(';
+        for (const Value& argument : value.children) {
+            if (&argument != &value.children.front()) {
+                out += layout == Layout::Indented ? ", " : ",";
+            }
+            if (argument.type == Type::String) {
+                appendExactString(out, argument.text);
+            } else {
+                appendValue(out, argument, layout, depth);
+            }
         }
         out += ')';
         return;
@@ -179,7 +185,11 @@ void appendValue(std::string& out, const Value& value, Layout layout, std::size_
         }
         appendLineBreak(out, layout, depth + 1);
         if (isObject) {
-            appendString(out, child.key);
+            if (child.hasLiteralKey) {
+                out += child.key;
+            } else {
+                appendString(out, child.key);
+            }
             out += layout == Layout::Indented ? ": " : ":";
         }
         appendValue(out, child, layout, depth + 1);
@@ -188,35 +198,6 @@ void appendValue(std::string& out, const Value& value, Layout layout, std::size_
         appendLineBreak(out, layout, depth);
     }
     out += isObject ? '}' : ']';
-}
-
-/// Returns the offset of the first token from `position` on, and moves `position` behind it. Skips
-/// separators and closing brackets.
-std::size_t takeToken(std::string_view document, std::size_t& position) {
-    constexpr std::string_view kSeparators = " \t\r\n,:]}";
-    const std::size_t start = document.find_first_not_of(kSeparators, position);
-    position = start + 1;
-    if (document[start] == '"') {
-        while (document[position] != '"') {
-            position += document[position] == '\\' ? 2 : 1;
-        }
-        ++position;
-    } else if (document[start] != '{' && document[start] != '[') {
-        position = document.find_first_of(kSeparators, start);
-    }
-    return start;
-}
-
-void locateChildren(std::string_view document, std::size_t& position, Value& parent,
-                    std::vector<LocatedValue>& values) {
-    for (Value& child : parent.children) {
-        const std::size_t start = takeToken(document, position);
-        const bool hasKey = parent.type == Type::Object;
-        values.push_back({&child, start, hasKey ? takeToken(document, position) : start});
-        if (child.type != Type::Call) {
-            locateChildren(document, position, child, values);
-        }
-    }
 }
 
 }  // namespace
@@ -256,6 +237,10 @@ std::optional<double> Value::toDouble() const {
     return number.is_number() ? std::optional(number.get<double>()) : std::nullopt;
 }
 
+bool haveSameContent(const Value& a, const Value& b) {
+    return a.type == b.type && a.text == b.text && a.children == b.children;
+}
+
 Value makeString(std::string_view text) {
     return {Type::String, std::string(text)};
 }
@@ -275,30 +260,15 @@ Value makeCall(std::string_view name, Value argument) {
 }
 
 std::optional<Value> parse(std::string_view document, std::size_t maxDepth) {
-    return parseStrictly(escapeInvalidBytes(document, "\\"), maxDepth).value;
-}
-
-ParseResult parseStrictly(std::string_view document, std::size_t maxDepth) {
     // The library would take a null byte for the end of the document.
-    if (const std::size_t offset = document.find('\0'); offset != document.npos) {
-        return {.errorOffset = offset};
+    if (document.find('\0') != document.npos) {
+        return std::nullopt;
     }
     ValueBuilder builder(maxDepth);
-    if (!nlohmann::json::sax_parse(document, &builder)) {
-        return {.errorOffset = builder.errorOffset()};
+    if (!nlohmann::json::sax_parse(escapeInvalidBytes(document, "\\"), &builder)) {
+        return std::nullopt;
     }
-    return {.value = builder.take()};
-}
-
-std::vector<LocatedValue> locateValues(std::string_view document, Value& root) {
-    constexpr std::string_view kByteOrderMark = "\ufeff";
-    std::size_t position = document.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0;
-    const std::size_t start = takeToken(document, position);
-    std::vector<LocatedValue> values{{&root, start, start}};
-    if (root.type != Type::Call) {
-        locateChildren(document, position, root, values);
-    }
-    return values;
+    return builder.take();
 }
 
 void appendString(std::string& out, std::string_view text) {

@@ -20,7 +20,7 @@ enum class Type : std::uint8_t {
     String,
     Array,
     Object,
-    /// Not part of JSON, and only created by makeCall(). It is written as `text(children[0])`.
+    /// Not part of JSON, but of the notation of payloads. It is written as `text(children…)`.
     Call,
 };
 
@@ -34,6 +34,10 @@ struct Value {
     std::vector<Value> children{};
     /// The name of this value in its object.
     std::string key{};
+    /// True if `key` is the text of a key that is not a string, as in `{7:"ok"}`. Not part of JSON.
+    bool hasLiteralKey = false;
+
+    bool operator==(const Value&) const = default;
 
     /// Appends a member to an object.
     void add(std::string name, Value value);
@@ -45,6 +49,9 @@ struct Value {
     /// Returns nullopt unless this is a number. The result is the nearest double.
     std::optional<double> toDouble() const;
 };
+
+/// Like ==, but ignores the keys of `a` and `b` themselves.
+bool haveSameContent(const Value& a, const Value& b);
 
 /// `text` may contain any bytes.
 Value makeString(std::string_view text);
@@ -59,25 +66,6 @@ Value makeCall(std::string_view name, Value argument);
 /// such as "\xff". Returns nullopt if the document is malformed, has more than `maxDepth` nested
 /// arrays and objects, or exceeds kMaxValues.
 std::optional<Value> parse(std::string_view document, std::size_t maxDepth);
-
-struct ParseResult {
-    std::optional<Value> value{};
-    /// The byte offset at which a syntax error was detected. Unset if a limit was exceeded.
-    std::optional<std::size_t> errorOffset{};
-};
-/// Like parse(), for user input: rejects invalid UTF-8 and locates the error.
-ParseResult parseStrictly(std::string_view document, std::size_t maxDepth);
-
-struct LocatedValue {
-    Value* value = nullptr;
-    /// The byte offset of the value, or of its key in an object.
-    std::size_t offset = 0;
-    /// The byte offset of the value itself.
-    std::size_t valueOffset = 0;
-};
-/// Returns all values in the order of `document`. `root` must be its result of parseStrictly(),
-/// in which calls can have replaced strings.
-std::vector<LocatedValue> locateValues(std::string_view document, Value& root);
 
 enum class Layout : std::uint8_t {
     Compact,

@@ -67,6 +67,10 @@ constexpr CliWording kCliWordings[] = {
      "The kernel dropped {0} incoming UDP packets. Run \"health\" for the current count.",
      kConsole},
     // Messages
+    {"names no format. Select the format", "names no format. Set --format"},
+    {"names no format. Select the format", "names no format. Add --format", kConsole},
+    {"select the text format", "add --format text"},
+    {"select the text format", "add --format text", kConsole},
     {"without the types of a received message",
      "without the types of a received message. Set --sample to the hex of such a message."},
     {"without the types of a received message",

@@ -17,8 +17,8 @@ NATIVE_SOURCES = ("base/base64_groups.cpp", "base/key_fingerprint.cpp",
                   "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp", "wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
-    "app_protocols": ("member_role.cpp", "tags.cpp", "payload/json_scalars.cpp", "payload/msgpack_json.cpp",
-                      "serf/msgpack.cpp",
+    "app_protocols": ("member_role.cpp", "tags.cpp", "payload/go_time.cpp", "payload/json_scalars.cpp",
+                      "payload/msgpack_json.cpp", "payload/notation.cpp", "serf/msgpack.cpp",
                       "serf/serf_address_lookup.cpp", "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
 }
 # Like the native build, this sets no floating-point option, which could change the traces.

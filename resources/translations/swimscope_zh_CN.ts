@@ -9082,10 +9082,6 @@
             <translation>值无效：应为{0}</translation>
         </message>
         <message>
-            <source>Invalid sample: one value has several msgpack types</source>
-            <translation>样本无效：同一个值有多种 msgpack 类型</translation>
-        </message>
-        <message>
             <source>an integer of at most 64 bits</source>
             <translation>最多 64 位的整数</translation>
         </message>
@@ -9860,6 +9856,54 @@
         <message>
             <source>States above 1 MiB are compared as bytes, so the same entries in another order appear as different versions.</source>
             <translation>超过 1 MiB 的状态按字节比较，因此条目相同但顺序不同的状态会显示为不同版本。</translation>
+        </message>
+        <message>
+            <source>a time such as &quot;2027-01-04T09:30:00Z&quot;</source>
+            <translation>形如 &quot;2027-01-04T09:30:00Z&quot; 的时间</translation>
+        </message>
+        <message>
+            <source>Invalid key: JSON has only string keys</source>
+            <translation>键无效：JSON 的键只能是字符串</translation>
+        </message>
+        <message>
+            <source>bytes, string, ext, time, int, uint, float32 or float64</source>
+            <translation>bytes、string、ext、time、int、uint、float32 或 float64</translation>
+        </message>
+        <message>
+            <source>a string</source>
+            <translation>字符串</translation>
+        </message>
+        <message>
+            <source>Cannot send shortened text: copy the whole payload</source>
+            <translation>无法发送已截短的文本：请复制完整的载荷</translation>
+        </message>
+        <message>
+            <source>Cannot send the payload: its notation names no format. Select the format</source>
+            <translation>无法发送载荷：其表示法未指明格式。请选择格式</translation>
+        </message>
+        <message>
+            <source>Cannot send a masked gossip key. To send a row of asterisks, select the text format</source>
+            <translation>无法发送已遮蔽的 gossip 密钥。如需发送一串星号，请选择文本格式</translation>
+        </message>
+        <message>
+            <source>Invalid format: the payload names the format {0}</source>
+            <translation>格式无效：载荷指明的格式为 {0}</translation>
+        </message>
+        <message>
+            <source>Invalid type byte: the payload has the type byte {0}</source>
+            <translation>类型字节无效：载荷的类型字节为 {0}</translation>
+        </message>
+        <message>
+            <source>a string, JSON, or a call that names a format</source>
+            <translation>字符串、JSON 或指明格式的调用</translation>
+        </message>
+        <message>
+            <source>at most {0} levels of nested payloads</source>
+            <translation>最多 {0} 层嵌套载荷</translation>
+        </message>
+        <message>
+            <source>Cannot send a masked gossip key. To send a row of asterisks, write some of them as \u002a</source>
+            <translation>无法发送已遮蔽的 gossip 密钥。如需发送一串星号，请将其中一些写作 \u002a</translation>
         </message>
     </context>
     <context>

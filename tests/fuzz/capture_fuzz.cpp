@@ -1,5 +1,4 @@
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload/nested_fields.h"
 #include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/payload/payload_source.h"
 #include "engine/capture/dissector.h"
@@ -68,11 +67,10 @@ void decodeAsPayload(base::BytesView bytes) {
     for (const auto& reading : app_protocols::listPayloadReadings(bytes, source, bytes.size())) {
         require(app_protocols::encodePayload(reading.source).error.empty());
     }
-    require(app_protocols::previewWithFields(bytes, 80).english().find('\n') == std::string::npos);
-    require(json::write(app_protocols::decodeWithFields(bytes).value).size() <=
+    require(app_protocols::previewPayloadTree(bytes, 80).english().find('\n') == std::string::npos);
+    require(json::write(app_protocols::decodePayloadTree(bytes).value).size() <=
             app_protocols::findDecodingBudget(bytes.size()));
-    editAsText(app_protocols::indentSource(app_protocols::exposeFields(source)), encoded.bytes,
-               bytes);
+    editAsText(app_protocols::indentSource(source), encoded.bytes, bytes);
 }
 
 }  // namespace

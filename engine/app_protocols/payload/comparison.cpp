@@ -7,7 +7,7 @@
 #include <sstream>
 #include <utility>
 
-#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/wire/checksum.h"
 
 namespace swimscope::app_protocols {
@@ -87,7 +87,7 @@ HashedValue hashTree(const json::Value& value, bool isProtobuf, bool isPair) {
 
 /// The tree that is compared, which is the one that the inspector shows.
 DecodedPayload decodeForComparison(base::BytesView bytes) {
-    return decodeWithFields(bytes);
+    return decodePayloadTree(bytes);
 }
 
 /// The result refers to `payload`.

@@ -13,6 +13,8 @@ struct EncodedValue {
     base::Phrase error{};
     /// The part of the input that has caused `error`, or null.
     const json::Value* invalid = nullptr;
+    /// Set if `bytes` is valid, but a receiver might reject it.
+    base::Phrase warning{};
 };
 
 }  // namespace swimscope::app_protocols

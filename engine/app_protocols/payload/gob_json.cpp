@@ -81,7 +81,10 @@ std::uint64_t reverseGobBytes(std::uint64_t bits) {
     return reversed;
 }
 
-json::Value makeGobHex(base::BytesView bytes) {
+json::Value makeGobBinary(base::BytesView bytes, PayloadForm form) {
+    if (form == PayloadForm::Typed) {
+        return makeBytesCall(kBytesCall, bytes);
+    }
     json::Value value{json::Type::Object};
     value.add("hex", json::makeString(base::toHex(bytes)));
     return value;
@@ -118,12 +121,13 @@ json::Value makeGobZero(GobKind kind) {
 /// Reads one stream. After a failure, every read returns zero, which ends all loops.
 class GobReader {
 public:
-    GobReader(base::BytesView bytes, OmittedFields omittedFields, FieldReader fields = {})
+    GobReader(base::BytesView bytes, OmittedFields omittedFields,
+              PayloadForm form = PayloadForm::Outer)
         : m_rest(bytes),
           m_messageEnd(bytes.size()),
           m_budget(findDecodingBudget(bytes.size())),
           m_omittedFields(omittedFields),
-          m_fields(std::move(fields)) {}
+          m_form(form) {}
 
     std::optional<json::Value> readStream() {
         json::Value values{json::Type::Array};
@@ -324,9 +328,8 @@ private:
             case GobKind::Bytes:
             case GobKind::String: {
                 const base::BytesView bytes = take(readCount());
-                return readStringField(m_fields, bytes)
-                    .value_or(base::isPrintableUtf8(bytes) ? json::makeString(base::asText(bytes))
-                                                           : makeGobHex(bytes));
+                return base::isPrintableUtf8(bytes) ? json::makeString(base::asText(bytes))
+                                                    : makeGobBinary(bytes, m_form);
             }
             case GobKind::Interface:
                 return readInterface(depth);
@@ -340,8 +343,7 @@ private:
             case GobKind::Custom:
                 break;
         }
-        const base::BytesView bytes = take(readCount());
-        return readField(m_fields, bytes, FieldKind::Opaque).value_or(makeGobHex(bytes));
+        return makeGobBinary(take(readCount()), m_form);
     }
 
     json::Value readInterface(int depth) {
@@ -421,7 +423,7 @@ private:
     std::size_t m_messageEnd;
     std::size_t m_budget;
     const OmittedFields m_omittedFields;
-    const FieldReader m_fields;
+    const PayloadForm m_form;
     bool m_hasFailed = false;
     GobSchema m_schema;
 };
@@ -518,6 +520,11 @@ private:
                 break;
         }
         return writeString(out, value, field);
+    }
+
+    static json::Value readKey(const json::Value& member) {
+        return member.hasLiteralKey ? parseNotation(member.key).value.value_or(json::Value())
+                                    : json::makeString(member.key);
     }
 
     static bool isPair(const json::Value& value) {
@@ -637,8 +644,8 @@ private:
         }
         appendGobUint(out, map.children.size());
         for (const json::Value& entry : map.children) {
-            base::Status status = write(
-                out, type.key, isObject ? json::makeString(entry.key) : entry.children[0], field);
+            base::Status status =
+                write(out, type.key, isObject ? readKey(entry) : entry.children[0], field);
             m_lastValue = &entry;
             if (status) {
                 status = write(out, type.element, isObject ? entry : entry.children[1],
@@ -657,12 +664,12 @@ private:
 
 }  // namespace
 
-std::optional<json::Value> decodeGob(base::BytesView bytes, const FieldReader& fields) {
+std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
     if (bytes.size() > kMaxDecodedBytes) {
         return std::nullopt;
     }
     for (const OmittedFields omittedFields : {OmittedFields::AddZeros, OmittedFields::Skip}) {
-        std::optional<json::Value> value = GobReader(bytes, omittedFields, fields).readStream();
+        std::optional<json::Value> value = GobReader(bytes, omittedFields, form).readStream();
         // The reader does not count digits and escapes.
         if (value && json::write(*value).size() <= findDecodingBudget(bytes.size())) {
             return value;
@@ -675,10 +682,11 @@ bool isGobWithoutTypes(base::BytesView bytes) {
     return GobReader(bytes, OmittedFields::Skip).readValueWithoutTypes();
 }
 
-EncodedValue encodeGob(const json::Value& value, base::BytesView sample) {
+EncodedValue encodeGob(const json::Value& value, base::BytesView sample, PayloadForm) {
     GobReader reader(sample, OmittedFields::Skip);
     if (sample.size() > kMaxDecodedBytes || !reader.readStream()) {
-        return {.error = base::phrase("Cannot encode gob without the types of a received message")};
+        return {.error = base::phrase("Cannot encode gob without the types of a received message"),
+                .invalid = &value};
     }
     const GobSchema& schema = reader.schema();
     const std::size_t count = schema.valueTypes.size();

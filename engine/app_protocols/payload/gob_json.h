@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "engine/app_protocols/payload/encoded_value.h"
-#include "engine/app_protocols/payload/field_notation.h"
+#include "engine/app_protocols/payload/notation.h"
 
 /// Converts between Go's encoding/gob and JSON. Callable from any thread.
 ///
@@ -12,7 +12,7 @@
 ///    findDecodingBudget(), every struct has only the fields that were sent.
 ///  - A map with printable string keys is an object. Any other map is an array of [key, value].
 ///  - A string or []byte that is not printable is {"hex": "00ff"}, as is a custom encoding such as
-///    that of time.Time.
+///    that of time.Time. The typed form has bytes("…") instead.
 ///  - An interface is {"type": "main.Put", "value": ...}, and a complex number is [real,
 ///  imaginary].
 ///  - A stream with several values is an array of them.
@@ -20,7 +20,7 @@ namespace swimscope::app_protocols {
 
 /// Returns nullopt unless `bytes` is a whole stream that defines its types. Also returns nullopt if
 /// the stream exceeds kMaxDecodedBytes, or if the result would exceed findDecodingBudget().
-std::optional<json::Value> decodeGob(base::BytesView bytes, const FieldReader& fields = {});
+std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form = PayloadForm::Outer);
 
 /// Returns true if `bytes` looks like one struct from a reused encoder, which has sent the type
 /// definitions in an earlier message.
@@ -28,6 +28,6 @@ bool isGobWithoutTypes(base::BytesView bytes);
 
 /// Encodes `value` with the types of `sample`, a stream that decodeGob() accepts. An interface can
 /// have only the types that occur in `sample`.
-EncodedValue encodeGob(const json::Value& value, base::BytesView sample);
+EncodedValue encodeGob(const json::Value& value, base::BytesView sample, PayloadForm form);
 
 }  // namespace swimscope::app_protocols

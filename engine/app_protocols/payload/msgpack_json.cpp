@@ -1,15 +1,14 @@
 #include "engine/app_protocols/payload/msgpack_json.h"
 
+#include <algorithm>
 #include <bit>
 #include <cfloat>
-#include <charconv>
 #include <cmath>
-#include <iterator>
-#include <map>
 #include <utility>
 #include <vector>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/go_time.h"
 #include "engine/app_protocols/payload/json_scalars.h"
 #include "engine/app_protocols/serf/msgpack.h"
 #include "engine/json/json.h"
@@ -18,6 +17,22 @@
 namespace swimscope::app_protocols {
 
 namespace {
+
+constexpr std::string_view kIntCall = "int";
+constexpr std::string_view kUintCall = "uint";
+constexpr std::string_view kFloat32Call = "float32";
+constexpr std::string_view kFloat64Call = "float64";
+
+/// Go decodes a fixint or a signed form into an interface as int64, and any other form as uint64.
+constexpr std::uint8_t kMaxFixint = 0x7f;
+constexpr std::uint8_t kUint8Marker = 0xcc;
+constexpr std::uint8_t kFloat32Marker = 0xca;
+constexpr std::uint8_t kFixExt1Marker = 0xd4;
+/// Each of these has a length of one byte. The next two markers have two and four bytes.
+constexpr std::uint8_t kBin8Marker = 0xc4;
+constexpr std::uint8_t kExt8Marker = 0xc7;
+constexpr std::uint8_t kStr8Marker = 0xd9;
+constexpr std::int8_t kTimestampExtension = -1;
 
 enum class MsgpackType { Nil, Bool, Unsigned, Signed, Float, String, Extension, Array, Map };
 
@@ -55,101 +70,9 @@ bool isMsgpackContainer(MsgpackType type) {
     return type == MsgpackType::Array || type == MsgpackType::Map;
 }
 
-json::Value makeHexString(base::BytesView bytes) {
-    return json::makeString("0x" + base::toHex(bytes));
+bool hasLengthMarker(std::uint8_t first, std::uint8_t shortestMarker) {
+    return first >= shortestMarker && first <= shortestMarker + 2;
 }
-
-/// Converts a value that MsgpackScanner has accepted, which limits the depth of the recursion.
-class MsgpackConverter {
-public:
-    MsgpackConverter(base::BytesView bytes, const FieldReader& fields)
-        : m_rest(bytes), m_fields(fields) {}
-
-    bool readValue(json::Value& value) {
-        const MsgpackType type = msgpackTypeOf(m_rest.front());
-        return isMsgpackContainer(type) ? readContainer(value) : readScalar(value, m_fields);
-    }
-
-private:
-    bool readContainer(json::Value& container) {
-        wire::MsgpackReader reader(m_rest);
-        wire::MsgpackReader::StructForm form{};
-        std::uint32_t count = 0;
-        if (!reader.readStruct(form, count)) {
-            return false;
-        }
-        m_rest = m_rest.last(reader.remaining());
-        const bool isMap = form == wire::MsgpackReader::StructForm::Map;
-        container.type = isMap ? json::Type::Object : json::Type::Array;
-        for (std::uint32_t i = 0; i < count; ++i) {
-            json::Value key = json::makeString("");
-            json::Value child;
-            if ((isMap && !readScalar(key, /*fields=*/{})) || !readValue(child)) {
-                return false;
-            }
-            container.add(key.type == json::Type::String ? key.text : json::write(key),
-                          std::move(child));
-        }
-        return true;
-    }
-
-    bool readScalar(json::Value& value, const FieldReader& fields) {
-        const MsgpackType type = msgpackTypeOf(m_rest.front());
-        Unpacker reader(m_rest);
-        bool ok = false;
-        if (type == MsgpackType::Unsigned) {
-            ok = readNumber<std::uint64_t>(reader, value);
-        } else if (type == MsgpackType::Signed) {
-            ok = readNumber<std::int64_t>(reader, value);
-        } else if (type == MsgpackType::Float) {
-            ok = readNumber<double>(reader, value);
-            if (value.type == json::Type::Number && !isFloatLiteral(value.text)) {
-                value.text += ".0";
-            }
-        } else if (type == MsgpackType::String) {
-            std::string_view text;
-            ok = reader.read(text);
-            // The content decides between text and hex, because Go encodes byte slices as strings.
-            const base::BytesView bytes = base::asBytes(text);
-            value = readStringField(fields, bytes)
-                        .value_or(base::isPrintableUtf8(bytes) ? json::makeString(text)
-                                                               : makeHexString(bytes));
-        } else if (type == MsgpackType::Extension) {
-            ok = reader.skip();
-            const base::BytesView bytes =
-                m_rest.first(m_rest.size() - reader.remainingBytes().size());
-            value = readField(fields, bytes, FieldKind::Opaque).value_or(makeHexString(bytes));
-        } else if (!isMsgpackContainer(type)) {
-            ok = reader.skip();
-            value = type == MsgpackType::Nil ? json::Value{} : json::makeBool(m_rest[0] == 0xc3);
-        }
-        m_rest = reader.remainingBytes();
-        return ok;
-    }
-
-    template <typename Number>
-    static bool readNumber(Unpacker& reader, json::Value& value) {
-        Number number{};
-        const bool ok = reader.read(number);
-        char digits[32];
-        const std::string literal(digits, std::to_chars(digits, std::end(digits), number).ptr);
-        value =
-            std::isfinite(static_cast<double>(number)) ? json::makeNumber(literal) : json::Value{};
-        return ok;
-    }
-
-    base::BytesView m_rest;
-    const FieldReader& m_fields;
-};
-
-/// Larger integers have a signed and an unsigned form.
-constexpr std::uint8_t kMaxFixint = 0x7f;
-constexpr std::uint8_t kFloat32Marker = 0xca;
-constexpr std::uint8_t kBin8Marker = 0xc4;
-constexpr std::uint8_t kBin16Marker = 0xc5;
-constexpr std::uint8_t kBin32Marker = 0xc6;
-/// An array up to this length can be a struct, in which each position has its own type.
-constexpr std::size_t kMaxStructFields = 64;
 
 bool isWholeMsgpackValue(base::BytesView bytes) {
     wire::MsgpackScanner scanner;
@@ -157,179 +80,196 @@ bool isWholeMsgpackValue(base::BytesView bytes) {
            scanner.length() == bytes.size();
 }
 
-/// The scalars that a sample has in one role, such as the values of one key.
-struct ScalarSamples {
-    void add(const json::Value& displayed, base::BytesView bytes) {
-        const auto known = encodings.emplace(json::write(displayed), bytes).first;
-        if (!base::equal(known->second, bytes)) {
-            known->second = {};
+/// `bytes` must be one valid scalar of that type, as for the following functions.
+template <typename Scalar>
+Scalar unpackScalar(base::BytesView bytes) {
+    Scalar scalar{};
+    Unpacker(bytes).read(scalar);
+    return scalar;
+}
+
+json::Value makeHexString(base::BytesView bytes) {
+    return json::makeString("0x" + base::toHex(bytes));
+}
+
+json::Value convertMsgpackInteger(base::BytesView bytes, PayloadForm form) {
+    if (msgpackTypeOf(bytes.front()) == MsgpackType::Signed) {
+        const auto number = unpackScalar<std::int64_t>(bytes);
+        json::Value value = json::makeNumber(std::to_string(number));
+        if (form == PayloadForm::Typed && number > kMaxFixint) {
+            return json::makeCall(kIntCall, std::move(value));
         }
-        const std::uint8_t first = bytes.front();
-        const MsgpackType type = msgpackTypeOf(first);
-        if (type == MsgpackType::Float) {
-            (first == kFloat32Marker ? hasFloat32 : hasFloat64) = true;
-        } else if (type == MsgpackType::Extension) {
-            hasExtension = true;
-        } else if (type == MsgpackType::String) {
-            (first >= kBin8Marker && first <= kBin32Marker ? hasBin : hasStr) = true;
-            if (!base::asText(bytes).ends_with(displayed.text)) {
-                hasHex = true;
-            }
-        } else if (type == MsgpackType::Signed || type == MsgpackType::Unsigned) {
-            hasInteger = true;
-            if (type == MsgpackType::Signed) {
-                hasSigned = true;
-            }
-        }
+        return value;
     }
+    const auto number = unpackScalar<std::uint64_t>(bytes);
+    json::Value value = json::makeNumber(std::to_string(number));
+    if (form == PayloadForm::Typed && number <= kMaxFixint && bytes.size() > 1) {
+        return json::makeCall(kUintCall, std::move(value));
+    }
+    return value;
+}
 
-    /// The bytes of each scalar, by its JSON text. Empty if that text has several encodings.
-    std::map<std::string, base::BytesView> encodings;
-    bool hasInteger = false;
-    bool hasSigned = false;
-    bool hasFloat32 = false;
-    bool hasFloat64 = false;
-    bool hasStr = false;
-    bool hasBin = false;
-    bool hasHex = false;
-    bool hasExtension = false;
-};
+json::Value convertMsgpackFloat(base::BytesView bytes, PayloadForm form) {
+    const auto number = unpackScalar<double>(bytes);
+    if (form == PayloadForm::Typed && bytes.front() == kFloat32Marker) {
+        // The encoder rounds twice, first to a double. That changes the shortest form of one float.
+        const auto single = static_cast<float>(number);
+        const bool isMisrounded = std::bit_cast<std::uint32_t>(std::abs(single)) == 0x15ae43fd;
+        return json::makeCall(kFloat32Call,
+                              isMisrounded ? makeFloatValue(number) : makeFloatValue(single));
+    }
+    if (std::isfinite(number)) {
+        return makeFloatValue(number);
+    }
+    return form == PayloadForm::Typed ? json::makeCall(kFloat64Call, makeFloatValue(number))
+                                      : json::Value();
+}
 
-class MsgpackEncoder {
+json::Value convertMsgpackString(base::BytesView bytes, PayloadForm form) {
+    const base::BytesView content = base::asBytes(unpackScalar<std::string_view>(bytes));
+    if (form == PayloadForm::Typed && hasLengthMarker(bytes.front(), kBin8Marker)) {
+        return makeBytesCall(kBytesCall, content);
+    }
+    // The content decides between text and binary, because Go encodes byte slices as strings.
+    if (base::isPrintableUtf8(content)) {
+        return json::makeString(base::asText(content));
+    }
+    return form == PayloadForm::Typed ? makeBytesCall(kStringCall, content)
+                                      : makeHexString(content);
+}
+
+json::Value convertMsgpackExtension(base::BytesView bytes, PayloadForm form) {
+    if (form == PayloadForm::Outer) {
+        return makeHexString(bytes);
+    }
+    const std::size_t lengthBytes =
+        bytes.front() >= kFixExt1Marker ? 0 : std::size_t{1} << (bytes.front() - kExt8Marker);
+    const auto type = static_cast<std::int8_t>(bytes[1 + lengthBytes]);
+    const base::BytesView content = bytes.subspan(2 + lengthBytes);
+    if (const auto time = type == kTimestampExtension ? formatTimestamp(content) : std::nullopt) {
+        return json::makeCall(kTimeCall, json::makeString(*time));
+    }
+    json::Value call = json::makeCall(kExtensionCall, json::makeNumber(std::to_string(type)));
+    call.add({}, json::makeString(base::asText(content)));
+    return call;
+}
+
+json::Value convertMsgpackScalar(base::BytesView bytes, PayloadForm form) {
+    switch (msgpackTypeOf(bytes.front())) {
+        case MsgpackType::Unsigned:
+        case MsgpackType::Signed:
+            return convertMsgpackInteger(bytes, form);
+        case MsgpackType::Float:
+            return convertMsgpackFloat(bytes, form);
+        case MsgpackType::String:
+            return convertMsgpackString(bytes, form);
+        case MsgpackType::Extension:
+            return convertMsgpackExtension(bytes, form);
+        case MsgpackType::Bool:
+            return json::makeBool(bytes.front() == 0xc3);
+        default:
+            return {};
+    }
+}
+
+/// Converts a value that MsgpackScanner has accepted, which limits the depth of the recursion.
+class MsgpackConverter {
 public:
-    explicit MsgpackEncoder(base::BytesView sample) : m_rest(sample) {
-        if (const std::optional<json::Value> decoded = decodeMsgpack(sample)) {
-            collect(*decoded, m_fields[""]);
-        }
-    }
+    MsgpackConverter(base::BytesView bytes, PayloadForm form)
+        : m_bytes(bytes), m_reader(bytes), m_form(form) {}
 
-    EncodedValue encode(const json::Value& value) {
-        write(value, m_fields[""]);
-        return std::move(m_result);
+    /// Also fills `span`, unless it is null.
+    bool readValue(json::Value& value, ValueSpan* span) {
+        const std::size_t begin = offset();
+        const bool isValid = isAtContainer() ? readContainer(value, span) : readScalar(value);
+        if (span != nullptr) {
+            span->begin = begin;
+            span->end = offset();
+        }
+        return isValid;
     }
 
 private:
-    struct FieldSamples {
-        ScalarSamples values;
-        /// The keys of the maps that are values of the field.
-        ScalarSamples keys;
-        /// The elements of the arrays that can be structs, by their length and position.
-        std::map<std::size_t, std::vector<ScalarSamples>> positions;
-    };
+    std::size_t offset() const { return m_bytes.size() - m_reader.remaining(); }
+    bool isAtContainer() const { return isMsgpackContainer(msgpackTypeOf(m_bytes[offset()])); }
 
-    /// Walks the result of decodeMsgpack() along with its input.
-    void collect(const json::Value& value, FieldSamples& field) {
-        if (!isMsgpackContainer(msgpackTypeOf(m_rest.front()))) {
-            m_allEncodings.emplace(json::write(value), collectScalar(value, field.values));
-            return;
-        }
-        wire::MsgpackReader reader(m_rest);
+    bool readContainer(json::Value& container, ValueSpan* span) {
         wire::MsgpackReader::StructForm form{};
         std::uint32_t count = 0;
-        reader.readStruct(form, count);
-        m_rest = m_rest.last(reader.remaining());
-        const bool isMap = value.type == json::Type::Object;
-        for (std::size_t i = 0; i < count; ++i) {
-            const json::Value& child = value.children[i];
-            if (isMap) {
-                collectScalar(json::makeString(child.key), field.keys);
-                collect(child, m_fields[child.key]);
-                continue;
-            }
-            const base::BytesView start = m_rest;
-            collect(child, field);
-            if (count <= kMaxStructFields && !isMsgpackContainer(msgpackTypeOf(start.front()))) {
-                field.positions[count].resize(count);
-                field.positions[count][i].add(child, start.first(start.size() - m_rest.size()));
-            }
-        }
-    }
-
-    base::BytesView collectScalar(const json::Value& displayed, ScalarSamples& samples) {
-        wire::MsgpackReader reader(m_rest);
-        reader.skip();
-        const base::BytesView bytes = m_rest.first(m_rest.size() - reader.remaining());
-        m_rest = m_rest.subspan(bytes.size());
-        samples.add(displayed, bytes);
-        return bytes;
-    }
-
-    /// `position` has the samples of the same position in an array, or is null.
-    void write(const json::Value& value, const FieldSamples& field,
-               const ScalarSamples* position = nullptr) {
-        if (value.type == json::Type::Array) {
-            m_packer.writeArrayHeader(value.children.size());
-            const auto positions = field.positions.find(value.children.size());
-            for (std::size_t i = 0; i < value.children.size(); ++i) {
-                write(value.children[i], field,
-                      positions == field.positions.end() ? nullptr : &positions->second[i]);
-            }
-        } else if (value.type == json::Type::Object) {
-            m_packer.writeMapHeader(value.children.size());
-            for (const json::Value& child : value.children) {
-                writeKey(child, field.keys);
-                write(child, m_fields[child.key]);
-            }
-        } else if (position == nullptr || !copySample(value, position->encodings)) {
-            // A new key can be a renamed one.
-            const bool isNewKey = field.values.encodings.empty();
-            if (!copySample(value, isNewKey ? m_allEncodings : field.values.encodings)) {
-                checkScalar(value, writeScalar(value, position ? *position : field.values));
-            }
-        }
-    }
-
-    void writeKey(const json::Value& member, const ScalarSamples& samples) {
-        json::Value key = json::makeString(member.key);
-        if (copySample(key, samples.encodings)) {
-            return;
-        }
-        const json::Value number = json::makeNumber(member.key);
-        const bool isInteger = number.toInteger() || readUnsignedValue(number);
-        if (isInteger && samples.hasInteger && !samples.hasStr) {
-            key = number;
-        }
-        checkScalar(member, writeScalar(key, samples));
-    }
-
-    bool copySample(const json::Value& value,
-                    const std::map<std::string, base::BytesView>& encodings) {
-        if (encodings.empty()) {
+        if (!m_reader.readStruct(form, count)) {
             return false;
         }
-        const auto binary = findCallArgument(value, kBytesCall);
-        const auto found = encodings.find(json::write(binary ? makeHexString(*binary) : value));
-        if (found == encodings.end()) {
-            return false;
+        const bool isMap = form == wire::MsgpackReader::StructForm::Map;
+        container.type = isMap ? json::Type::Object : json::Type::Array;
+        // The scanner has found that many values in the input.
+        container.children.resize(count);
+        for (json::Value& child : container.children) {
+            ValueSpan* childSpan = nullptr;
+            if (span != nullptr) {
+                childSpan = &span->children.emplace_back();
+                childSpan->keyBegin = offset();
+            }
+            if ((isMap && !readKey(child)) || !readValue(child, childSpan)) {
+                return false;
+            }
         }
-        if (found->second.empty()) {
-            m_result.error = base::phrase("Invalid sample: one value has several msgpack types");
-        } else if (binary && !base::asText(found->second).ends_with(base::asText(*binary))) {
-            // The sample has the hex digits as text.
-            return false;
-        }
-        append(found->second);
         return true;
     }
 
-    void checkScalar(const json::Value& value, const base::Phrase& expected) {
-        if (!expected.empty() && m_result.error.empty()) {
-            m_result.error = base::phrase("Invalid value: expected {0}", expected);
-            m_result.invalid = &value;
+    bool readKey(json::Value& member) {
+        json::Value key;
+        if (isAtContainer() || !readScalar(key)) {
+            return false;
         }
+        const bool isText = key.type == json::Type::String;
+        member.key = isText ? std::move(key.text) : json::write(key);
+        member.hasLiteralKey = !isText && m_form == PayloadForm::Typed;
+        return true;
     }
 
-    /// These return what is expected instead, or an empty phrase if the value is valid.
-    base::Phrase writeScalar(const json::Value& value, const ScalarSamples& samples) {
+    bool readScalar(json::Value& value) {
+        const std::size_t begin = offset();
+        if (!m_reader.skip()) {
+            return false;
+        }
+        replaceContent(value,
+                       convertMsgpackScalar(m_bytes.subspan(begin, offset() - begin), m_form));
+        return true;
+    }
+
+    const base::BytesView m_bytes;
+    wire::MsgpackReader m_reader;
+    const PayloadForm m_form;
+};
+
+std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm form,
+                                          ValueSpan* span) {
+    const bool isContainerType = !bytes.empty() && isMsgpackContainer(msgpackTypeOf(bytes.front()));
+    if (!isContainerType || bytes.size() > kMaxDecodedBytes || !isWholeMsgpackValue(bytes)) {
+        return std::nullopt;
+    }
+    json::Value value;
+    if (!MsgpackConverter(bytes, form).readValue(value, span)) {
+        return std::nullopt;
+    }
+    return value;
+}
+
+/// Writes scalars. Each function returns what is expected instead, or an empty phrase if the value
+/// is valid. `replaced` is the encoding of the value in the same place of the sample, or empty.
+class MsgpackScalarWriter {
+public:
+    explicit MsgpackScalarWriter(base::Bytes& out) : m_out(out), m_packer(out) {}
+
+    base::Phrase writeTyped(const json::Value& value, base::BytesView replaced) {
+        if (value.type == json::Type::Call) {
+            return writeCall(value, replaced);
+        }
         if (value.type == json::Type::Number) {
-            return writeNumber(value, samples);
+            return isFloatLiteral(value.text) ? writeFloat64(value) : writeInteger(value);
         }
         if (value.type == json::Type::String) {
-            return writeText(value.text, samples);
-        }
-        if (const auto binary = findCallArgument(value, kBytesCall)) {
-            // Older Go libraries send a byte slice as a string.
-            writeBinary(*binary, /*isBin=*/samples.hasBin || !samples.hasStr);
+            writeString(base::asBytes(value.text), replaced);
         } else if (value.type == json::Type::Bool) {
             m_packer.writeBool(value.text == "true");
         } else {
@@ -338,26 +278,94 @@ private:
         return {};
     }
 
-    base::Phrase writeNumber(const json::Value& value, const ScalarSamples& samples) {
-        const bool hasOnlyFloats =
-            (samples.hasFloat32 || samples.hasFloat64) && !samples.hasInteger;
-        if (isFloatLiteral(value.text) || hasOnlyFloats) {
-            const double number = value.toDouble().value_or(0);
-            if (!samples.hasFloat32 || samples.hasFloat64) {
-                m_packer.writeDouble(number);
-            } else if (std::abs(number) <= FLT_MAX) {
-                appendHeader(kFloat32Marker,
-                             std::bit_cast<std::uint32_t>(static_cast<float>(number)), 4);
-            } else {
-                return base::phrase("a number that fits {0}", base::verbatim("float32"));
+    /// Gives `value` the type of `replaced`, if the outer form shows that type in the same way.
+    base::Phrase writeOuter(const json::Value& value, base::BytesView replaced) {
+        const MsgpackType type = replaced.empty() ? MsgpackType::Nil : msgpackTypeOf(replaced[0]);
+        const bool isText = value.type == json::Type::String;
+        const std::optional<base::BytesView> binary = findCallArgument(value, kBytesCall);
+        if (type == MsgpackType::Float && value.type == json::Type::Number) {
+            return replaced.front() == kFloat32Marker ? writeFloat32(value) : writeFloat64(value);
+        }
+        if (type == MsgpackType::Signed && value.toInteger()) {
+            return writeSigned(value);
+        }
+        base::Bytes bytes = base::toBytes(binary.value_or(base::asBytes(value.text)));
+        const bool hasHexPrefix = isText && value.text.starts_with("0x");
+        if (type == MsgpackType::Extension && isText) {
+            const bool isHex = hasHexPrefix && base::fromHex(value.text.substr(2), bytes);
+            if (!isHex || !isWholeMsgpackValue(bytes) || msgpackTypeOf(bytes.front()) != type) {
+                return base::phrase("a msgpack extension in hex");
             }
-        } else if (const std::optional<std::int64_t> integer = value.toInteger()) {
-            // Go decodes a signed form into an interface as int64, and any other as uint64.
-            if (samples.hasSigned && *integer > kMaxFixint) {
-                m_packer.writeSignedForm(*integer);
-            } else {
-                m_packer.writeInt(*integer);
+            append(bytes);
+            return {};
+        }
+        if (type != MsgpackType::String || !(isText || binary)) {
+            return writeTyped(value, {});
+        }
+        const bool wasHex =
+            !base::isPrintableUtf8(base::asBytes(unpackScalar<std::string_view>(replaced)));
+        if (wasHex && hasHexPrefix && !base::fromHex(value.text.substr(2), bytes)) {
+            return base::phrase("pairs of hex digits");
+        }
+        if (hasLengthMarker(replaced.front(), kBin8Marker)) {
+            writeBinary(bytes, {});
+        } else {
+            writeString(bytes, {});
+        }
+        return {};
+    }
+
+private:
+    base::Phrase writeCall(const json::Value& call, base::BytesView replaced) {
+        if (const auto bytes = findCallArgument(call, kBytesCall)) {
+            writeBinary(*bytes, replaced);
+            return {};
+        }
+        if (const auto bytes = findCallArgument(call, kStringCall)) {
+            writeString(*bytes, replaced);
+            return {};
+        }
+        const json::Value& argument = call.children.front();
+        if (call.text == kExtensionCall && call.children.size() == 2 &&
+            call.children.back().type == json::Type::String) {
+            const std::optional<std::int64_t> type = argument.toInteger();
+            if (!type || !std::in_range<std::int8_t>(*type)) {
+                return describeNumber("int8");
             }
+            writeExtension(static_cast<std::int8_t>(*type), base::asBytes(call.children[1].text));
+            return {};
+        }
+        const std::string_view name = call.children.size() == 1 ? call.text : std::string_view();
+        if (name == kTimeCall) {
+            const std::optional<base::Bytes> timestamp = encodeTimestamp(argument.text);
+            if (!timestamp) {
+                return describeTimeSyntax();
+            }
+            writeExtension(kTimestampExtension, *timestamp);
+            return {};
+        }
+        if (name == kIntCall) {
+            return writeSigned(argument);
+        }
+        if (name == kUintCall) {
+            return writeUnsigned(argument);
+        }
+        if (name == kFloat32Call) {
+            return writeFloat32(argument);
+        }
+        if (name == kFloat64Call) {
+            return writeFloat64(argument);
+        }
+        return base::phrase("bytes, string, ext, time, int, uint, float32 or float64");
+    }
+
+    static base::Phrase describeNumber(const std::string& type) {
+        return base::phrase("a number that fits {0}", base::verbatim(type));
+    }
+
+    base::Phrase writeInteger(const json::Value& value) {
+        if (const std::optional<std::int64_t> integer = value.toInteger()) {
+            m_packer.writeInt(*integer);
         } else if (const std::optional<std::uint64_t> large = readUnsignedValue(value)) {
             m_packer.writeUint(*large);
         } else {
@@ -366,71 +374,210 @@ private:
         return {};
     }
 
-    base::Phrase writeText(std::string_view text, const ScalarSamples& samples) {
-        const bool isHex = text.starts_with("0x") && (samples.hasHex || samples.hasExtension);
-        base::Bytes bytes = base::toBytes(text);
-        if (isHex && !base::fromHex(text.substr(2), bytes)) {
-            return base::phrase("pairs of hex digits");
+    base::Phrase writeSigned(const json::Value& value) {
+        const std::optional<std::int64_t> number = value.toInteger();
+        if (!number) {
+            return describeNumber("int64");
         }
-        const bool isExtension =
-            isHex && !bytes.empty() && msgpackTypeOf(bytes.front()) == MsgpackType::Extension;
-        if (samples.hasExtension && isExtension && isWholeMsgpackValue(bytes)) {
-            append(bytes);
-        } else if (samples.hasExtension && !samples.hasStr && !samples.hasBin) {
-            return base::phrase("a msgpack extension in hex");
+        if (*number > kMaxFixint) {
+            m_packer.writeSignedForm(*number);
         } else {
-            writeBinary(bytes, /*isBin=*/samples.hasBin && (!samples.hasStr || isHex));
+            m_packer.writeInt(*number);
         }
         return {};
     }
 
-    void writeBinary(base::BytesView bytes, bool isBin) {
-        if (!isBin) {
-            m_packer.writeBytes(bytes);
-            return;
+    base::Phrase writeUnsigned(const json::Value& value) {
+        const std::optional<std::uint64_t> number = readUnsignedValue(value);
+        if (!number) {
+            return describeNumber("uint64");
         }
-        if (bytes.size() <= UINT8_MAX) {
-            appendHeader(kBin8Marker, bytes.size(), 1);
-        } else if (bytes.size() <= UINT16_MAX) {
-            appendHeader(kBin16Marker, bytes.size(), 2);
+        if (*number > kMaxFixint) {
+            m_packer.writeUint(*number);
         } else {
-            appendHeader(kBin32Marker, bytes.size(), 4);
+            appendHeader(kUint8Marker, *number, 1);
         }
+        return {};
+    }
+
+    base::Phrase writeFloat32(const json::Value& value) {
+        // The shortest form of FLT_MAX is slightly larger than FLT_MAX.
+        constexpr double kMaxFloat32 = 3.4028235e38;
+        std::optional<double> number = readFloatValue(value);
+        if (!number || (std::isfinite(*number) && std::abs(*number) > kMaxFloat32)) {
+            return describeNumber("float32");
+        }
+        if (std::isfinite(*number)) {
+            number = std::clamp<double>(*number, -FLT_MAX, FLT_MAX);
+        }
+        appendHeader(kFloat32Marker, std::bit_cast<std::uint32_t>(static_cast<float>(*number)), 4);
+        return {};
+    }
+
+    base::Phrase writeFloat64(const json::Value& value) {
+        const std::optional<double> number = readFloatValue(value);
+        if (!number) {
+            return describeNumber("float64");
+        }
+        m_packer.writeDouble(*number);
+        return {};
+    }
+
+    void writeString(base::BytesView bytes, base::BytesView replaced) {
+        if (!replaced.empty() && hasLengthMarker(replaced.front(), kStr8Marker)) {
+            appendLength(kStr8Marker, replaced.front(), bytes.size());
+            append(bytes);
+        } else {
+            m_packer.writeBytes(bytes);
+        }
+    }
+
+    void writeBinary(base::BytesView bytes, base::BytesView replaced) {
+        const bool wasBinary = !replaced.empty() && hasLengthMarker(replaced.front(), kBin8Marker);
+        appendLength(kBin8Marker, wasBinary ? replaced.front() : kBin8Marker, bytes.size());
         append(bytes);
     }
 
-    void appendHeader(std::uint8_t marker, std::uint64_t number, int width) {
-        m_result.bytes.push_back(marker);
-        for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
-            m_result.bytes.push_back(static_cast<std::uint8_t>(number >> shift));
+    void writeExtension(std::int8_t type, base::BytesView content) {
+        constexpr std::size_t kMaxFixExtBytes = 16;
+        if (std::has_single_bit(content.size()) && content.size() <= kMaxFixExtBytes) {
+            m_out.push_back(
+                static_cast<std::uint8_t>(kFixExt1Marker + std::countr_zero(content.size())));
+        } else {
+            appendLength(kExt8Marker, kExt8Marker, content.size());
         }
+        m_out.push_back(static_cast<std::uint8_t>(type));
+        append(content);
+    }
+
+    /// Uses `marker`, or a wider one of the family of `shortestMarker` if `length` needs it.
+    void appendLength(std::uint8_t shortestMarker, std::uint8_t marker, std::size_t length) {
+        const int needed = int{length > UINT8_MAX} + int{length > UINT16_MAX};
+        const int step = std::max(marker - shortestMarker, needed);
+        appendHeader(static_cast<std::uint8_t>(shortestMarker + step), length, 1 << step);
+    }
+
+    void appendHeader(std::uint8_t marker, std::uint64_t number, int width) {
+        m_out.push_back(marker);
+        for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
+            m_out.push_back(static_cast<std::uint8_t>(number >> shift));
+        }
+    }
+
+    void append(base::BytesView bytes) { m_out.insert(m_out.end(), bytes.begin(), bytes.end()); }
+
+    base::Bytes& m_out;
+    Packer m_packer;
+};
+
+/// Walks an edited tree along with the tree of the sample.
+class MsgpackEncoder {
+public:
+    MsgpackEncoder(base::BytesView sample, PayloadForm form) : m_sample(sample), m_form(form) {}
+
+    EncodedValue encode(const json::Value& value) {
+        ValueSpan span;
+        if (const std::optional<json::Value> original = convertMsgpack(m_sample, m_form, &span)) {
+            write(value, *original, span);
+        } else {
+            write(value, {}, {});
+        }
+        return std::move(m_result);
+    }
+
+private:
+    base::BytesView slice(std::size_t begin, std::size_t end) const {
+        return m_sample.subspan(begin, end - begin);
     }
 
     void append(base::BytesView bytes) {
         m_result.bytes.insert(m_result.bytes.end(), bytes.begin(), bytes.end());
     }
 
-    base::BytesView m_rest;
-    /// By key. The top-level value has the empty key.
-    std::map<std::string, FieldSamples> m_fields;
-    std::map<std::string, base::BytesView> m_allEncodings;
+    /// `span` is empty if the sample has no value in this place.
+    void write(const json::Value& value, const json::Value& original, const ValueSpan& span) {
+        const base::BytesView replaced = slice(span.begin, span.end);
+        if (!replaced.empty() && json::haveSameContent(value, original)) {
+            append(replaced);
+        } else if (isContainer(value)) {
+            writeContainer(value, original, span);
+        } else {
+            writeScalar(value, replaced, value);
+        }
+    }
+
+    void writeContainer(const json::Value& value, const json::Value& original,
+                        const ValueSpan& span) {
+        const bool isMap = value.type == json::Type::Object;
+        const std::size_t count = value.children.size();
+        if (value.type == original.type && count > 0 && count == span.children.size()) {
+            append(slice(span.begin, span.children.front().keyBegin));
+        } else if (isMap) {
+            Packer(m_result.bytes).writeMapHeader(count);
+        } else {
+            Packer(m_result.bytes).writeArrayHeader(count);
+        }
+        const std::vector<ChildOrigin> origins = matchChildren(value, original);
+        for (std::size_t i = 0; i < count; ++i) {
+            const std::optional<std::size_t> origin = origins[i].index;
+            if (isMap) {
+                writeKey(value.children[i], original, span, origin.value_or(0));
+            }
+            if (origin) {
+                write(value.children[i], original.children[*origin], span.children[*origin]);
+            } else {
+                write(value.children[i], {}, {});
+            }
+        }
+    }
+
+    /// Writes the key of `member` in place of the key `index` of `map`.
+    void writeKey(const json::Value& member, const json::Value& map, const ValueSpan& span,
+                  std::size_t index) {
+        base::BytesView replaced;
+        if (map.type == json::Type::Object && index < map.children.size()) {
+            replaced = slice(span.children[index].keyBegin, span.children[index].begin);
+            if (map.children[index].key == member.key &&
+                map.children[index].hasLiteralKey == member.hasLiteralKey) {
+                append(replaced);
+                return;
+            }
+        }
+        json::Value key = json::makeString(member.key);
+        if (member.hasLiteralKey) {
+            key = parseNotation(member.key).value.value_or(key);
+        } else if (m_form == PayloadForm::Outer && !replaced.empty()) {
+            const MsgpackType type = msgpackTypeOf(replaced.front());
+            const json::Value number = json::makeNumber(member.key);
+            const bool wasInteger = type == MsgpackType::Signed || type == MsgpackType::Unsigned;
+            if (wasInteger && (number.toInteger() || readUnsignedValue(number))) {
+                key = number;
+            }
+        }
+        writeScalar(key, replaced, member);
+    }
+
+    /// `place` is the value at which an error is reported.
+    void writeScalar(const json::Value& value, base::BytesView replaced, const json::Value& place) {
+        MsgpackScalarWriter writer(m_result.bytes);
+        const base::Phrase expected = m_form == PayloadForm::Outer
+                                          ? writer.writeOuter(value, replaced)
+                                          : writer.writeTyped(value, replaced);
+        if (!expected.empty() && m_result.error.empty()) {
+            m_result.error = base::phrase("Invalid value: expected {0}", expected);
+            m_result.invalid = &place;
+        }
+    }
+
+    const base::BytesView m_sample;
+    const PayloadForm m_form;
     EncodedValue m_result;
-    Packer m_packer{m_result.bytes};
 };
 
 }  // namespace
 
-std::optional<json::Value> decodeMsgpack(base::BytesView bytes, const FieldReader& fields) {
-    if (bytes.empty() || bytes.size() > kMaxDecodedBytes ||
-        !isMsgpackContainer(msgpackTypeOf(bytes.front()))) {
-        return std::nullopt;
-    }
-    if (!isWholeMsgpackValue(bytes)) {
-        return std::nullopt;
-    }
-    json::Value value;
-    return MsgpackConverter(bytes, fields).readValue(value) ? std::optional(std::move(value))
-                                                            : std::nullopt;
+std::optional<json::Value> decodeMsgpack(base::BytesView bytes, PayloadForm form) {
+    return convertMsgpack(bytes, form, /*span=*/nullptr);
 }
 
 std::optional<std::string> msgpackToJson(base::BytesView bytes) {
@@ -438,8 +585,8 @@ std::optional<std::string> msgpackToJson(base::BytesView bytes) {
     return value ? std::optional(json::write(*value)) : std::nullopt;
 }
 
-EncodedValue encodeMsgpack(const json::Value& value, base::BytesView sample) {
-    return MsgpackEncoder(sample).encode(value);
+EncodedValue encodeMsgpack(const json::Value& value, base::BytesView sample, PayloadForm form) {
+    return MsgpackEncoder(sample, form).encode(value);
 }
 
 }  // namespace swimscope::app_protocols

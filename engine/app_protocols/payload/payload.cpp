@@ -7,8 +7,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/gob_json.h"
-#include "engine/app_protocols/payload/nested_fields.h"
-#include "engine/app_protocols/payload/payload_codec.h"
+#include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {
@@ -41,19 +40,27 @@ constexpr Candidate kDetectionOrder[] = {
 };
 
 /// `bytes` must not be empty.
-std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::BytesView bytes) {
+std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::BytesView bytes,
+                                              PayloadForm form) {
     const PayloadCodec& codec = findPayloadCodec(candidate.syntax);
     if (codec.format == Format::Text && candidate.hasTypeByte && bytes.size() <= kMinTextRun) {
         return std::nullopt;
     }
     std::optional<json::Value> value =
-        codec.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0), /*fields=*/{});
+        codec.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0), form);
     if (!value) {
         return std::nullopt;
     }
     return DecodedPayload{codec.format,
                           candidate.hasTypeByte ? std::optional(bytes.front()) : std::nullopt,
                           *std::move(value)};
+}
+
+void expandDecodedFields(DecodedPayload& decoded, base::BytesView bytes) {
+    if (decoded.isStructured()) {
+        decoded.value = expandFields(*findPayloadCodec(decoded.format), std::move(decoded.value),
+                                     bytes.subspan(decoded.typeByte ? 1 : 0));
+    }
 }
 
 std::size_t findPreviewedBytes(std::size_t maxChars) {
@@ -64,8 +71,7 @@ bool isVisibleAscii(std::uint8_t byte) {
     return byte >= ' ' && byte <= '~';
 }
 
-/// Escapes line breaks and tabs. `text` must be valid UTF-8.
-/// Replaces each \xNN of the field notation by its byte. A Phrase escapes that byte in the same
+/// Replaces each \xNN of the notation by its byte. A Phrase escapes that byte in the same
 /// way, but would escape the backslash of the notation once more.
 std::string unescapeBytes(std::string_view text) {
     std::string out;
@@ -74,6 +80,9 @@ std::string unescapeBytes(std::string_view text) {
         if (text.starts_with("\\x") && text.size() >= 4 && base::fromHex(text.substr(2, 2), byte)) {
             out += base::asText(byte);
             text.remove_prefix(4);
+        } else if (text.starts_with("\\\\x")) {
+            out += "\\u005c";
+            text.remove_prefix(2);
         } else {
             const std::size_t length = text.starts_with("\\\\") ? 2 : 1;
             out += text.substr(0, length);
@@ -83,6 +92,7 @@ std::string unescapeBytes(std::string_view text) {
     return out;
 }
 
+/// Escapes line breaks and tabs.
 base::Phrase formatLine(std::string_view text, std::size_t maxChars) {
     std::size_t end = 0;
     for (std::size_t count = 0; end < text.size() && count < maxChars; ++count) {
@@ -144,6 +154,19 @@ base::Phrase nameFormat(Format format) {
     return base::phrase("binary");
 }
 
+bool containsCall(const json::Value& value) {
+    return value.type == json::Type::Call || std::ranges::any_of(value.children, containsCall);
+}
+
+json::Value wrapInTypeByteCall(std::optional<std::uint8_t> typeByte, json::Value content) {
+    if (!typeByte) {
+        return content;
+    }
+    json::Value call = json::makeCall(kTypeByteCall, json::makeNumber(std::to_string(*typeByte)));
+    call.add({}, std::move(content));
+    return call;
+}
+
 }  // namespace
 
 base::Phrase DecodedPayload::describeFormat() const {
@@ -160,7 +183,7 @@ base::Phrase DecodedPayload::describeFormat() const {
     return isGuess() ? base::phrase("{0} (guess)", nameFormat(format)) : nameFormat(format);
 }
 
-DecodedPayload decodePayload(base::BytesView bytes) {
+DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form) {
     if (containsKeys(bytes)) {
         return {Format::Keys};
     }
@@ -168,7 +191,7 @@ DecodedPayload decodePayload(base::BytesView bytes) {
         return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
     }
     for (const Candidate& candidate : kDetectionOrder) {
-        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes)) {
+        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes, form)) {
             return *std::move(decoded);
         }
     }
@@ -181,24 +204,78 @@ std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {
         return decodings;
     }
     for (const Candidate& candidate : kDetectionOrder) {
-        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes)) {
+        if (std::optional<DecodedPayload> decoded =
+                decodeCandidate(candidate, bytes, PayloadForm::Typed)) {
+            expandDecodedFields(*decoded, bytes);
             decodings.push_back(*std::move(decoded));
         }
     }
     return decodings;
 }
 
-base::Phrase previewWithFields(base::BytesView bytes, std::size_t maxChars) {
-    const DecodedPayload decoded =
-        bytes.size() <= findPreviewedBytes(maxChars) ? decodePayload(bytes) : DecodedPayload();
-    const std::optional<json::Value> value =
-        decoded.isStructured() ? revealFields(bytes, decoded) : std::nullopt;
-    if (!value) {
+DecodedPayload decodePayloadTree(base::BytesView bytes) {
+    DecodedPayload decoded = decodePayload(bytes, PayloadForm::Typed);
+    expandDecodedFields(decoded, bytes);
+    return decoded;
+}
+
+std::string toSelfContainedText(base::BytesView bytes, json::Layout layout) {
+    DecodedPayload decoded = decodePayloadTree(bytes);
+    const PayloadCodec* codec = findPayloadCodec(decoded.format);
+    if (codec == nullptr) {
+        return {};
+    }
+    const base::BytesView body = bytes.subspan(decoded.typeByte ? 1 : 0);
+    const std::string_view text = base::asText(body);
+    if (decoded.format == Format::Json && !decoded.typeByte && !containsCall(decoded.value)) {
+        const bool keepsLayout = layout == json::Layout::Compact && base::isPrintableUtf8(body);
+        return keepsLayout ? std::string(text) : json::write(decoded.value, layout);
+    }
+    if (decoded.format == Format::Text) {
+        const base::Result<PayloadSource> source = readPayloadSource(std::string(text));
+        const bool isLiteral = source && *source == PayloadSource{codec->syntax, std::string(text)};
+        if (isLiteral && !decoded.typeByte) {
+            return std::string(text);
+        }
+        decoded.value = json::makeString(text);
+    } else if (decoded.format == Format::Binary) {
+        // Hex digits would hide the mask.
+        const std::string masked = base::maskKnownKeys(text);
+        if (containsKeyMask(masked)) {
+            codec = findPayloadCodec(Format::Text);
+            decoded.value = json::makeString(masked);
+        } else {
+            decoded.value = json::makeString(base::toHex(body));
+        }
+    }
+    return json::write(
+        wrapInTypeByteCall(decoded.typeByte, json::makeCall(codec->id, std::move(decoded.value))),
+        layout);
+}
+
+base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
+    DecodedPayload decoded =
+        bytes.size() <= findPreviewedBytes(maxChars) ? decodePayloadTree(bytes) : DecodedPayload();
+    if (decoded.format == Format::Text && decoded.typeByte) {
+        decoded.value = json::makeString(base::asText(bytes.subspan(1)));
+    } else if (!decoded.isStructured()) {
         return previewPayload(bytes, maxChars);
     }
-    const base::Phrase line = formatLine(unescapeBytes(json::write(*value)), maxChars);
-    return base::isPrintableUtf8(bytes) ? line
-                                        : base::phrase("{0} · {1}", line, decoded.describeFormat());
+    const bool isPlainJson =
+        decoded.format == Format::Json && !decoded.typeByte && !containsCall(decoded.value);
+    const std::string_view text = base::asText(bytes);
+    if (isPlainJson && text.find_first_of("\r\n\t\\") == text.npos &&
+        base::isPrintableUtf8(bytes)) {
+        return formatLine(text, maxChars);
+    }
+    const json::Value content = wrapInTypeByteCall(decoded.typeByte, std::move(decoded.value));
+    const base::Phrase line = formatLine(unescapeBytes(json::write(content)), maxChars);
+    if (isPlainJson) {
+        return line;
+    }
+    const base::Phrase name = nameFormat(decoded.format);
+    return base::phrase("{0} · {1}", line,
+                        decoded.isGuess() ? base::phrase("{0} (guess)", name) : name);
 }
 
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {

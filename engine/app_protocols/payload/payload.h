@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/app_protocols/payload/notation.h"
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
 #include "engine/json/json.h"
@@ -57,16 +58,28 @@ struct DecodedPayload {
 ///
 /// Only maps and arrays count as JSON or msgpack. A payload above kMaxDecodedBytes is Text or
 /// Binary.
-DecodedPayload decodePayload(base::BytesView bytes);
-/// Returns all formats that consume the whole payload, in the same order.
+DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form = PayloadForm::Outer);
+/// Like decodePayload(), but the value is the tree of payload_tree.h, which is displayed, edited
+/// and compared.
+DecodedPayload decodePayloadTree(base::BytesView bytes);
+/// Returns the trees of all formats that consume the whole payload, in the order of detection.
 std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes);
+
+/// Returns text from which readPayloadSource() restores the format, the type byte and all values
+/// with their types, such as `type(1,msgpack({…}))`. Plain JSON and plain text have no call. The
+/// result is empty for Format::Keys.
+std::string toSelfContainedText(base::BytesView bytes, json::Layout layout = json::Layout::Compact);
+
+/// Returns true if `bytes` or one of its fields contains a known gossip key.
+bool containsKnownKeyInFields(base::BytesView bytes);
 
 /// Returns one line with about `maxChars` characters of the content: text, compact JSON, or hex
 /// with ASCII. The name of a binary format comes last, so that a narrow column shows the content.
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
 
-/// Like previewPayload(), but shows the content of Base64 and binary fields; see revealFields().
-base::Phrase previewWithFields(base::BytesView bytes, std::size_t maxChars);
+/// Like previewPayload(), but shows the tree and the type byte, as in `type(1,{…}) · msgpack
+/// (guess)`. readPayloadSource() accepts such a line.
+base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars);
 
 /// Returns previewPayload() of a node's metadata, or an empty line if `meta` only encodes an empty
 /// set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.

@@ -1,12 +1,10 @@
 #include "engine/app_protocols/payload/payload_source.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload/nested_fields.h"
-#include "engine/app_protocols/payload/payload_codec.h"
+#include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/app_protocols/payload/protobuf_json.h"
 
 namespace swimscope::app_protocols {
@@ -29,128 +27,309 @@ bool isEditableText(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) && std::ranges::none_of(kCharactersLostInEditors, occurs);
 }
 
+/// `decoded` has the outer form or the tree, as `form` states.
 std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
-                                                const DecodedPayload& decoded) {
+                                                const DecodedPayload& decoded, PayloadForm form) {
     if (!decoded.isStructured()) {
         return std::nullopt;
     }
     const base::BytesView body = bytes.subspan(decoded.typeByte ? 1 : 0);
-    const std::span<const PayloadCodec> codecs = listPayloadCodecs();
-    const Syntax syntax = std::ranges::find(codecs, decoded.format, &PayloadCodec::format)->syntax;
-    PayloadSource source{
-        syntax,
-        syntax == Syntax::Json ? std::string(base::asText(body)) : json::write(decoded.value),
-        decoded.typeByte, base::toBytes(body)};
+    const Syntax syntax = findPayloadCodec(decoded.format)->syntax;
+    const bool isOuterForm = form == PayloadForm::Outer;
+    PayloadSource source{syntax,
+                         isOuterForm && syntax == Syntax::Json ? std::string(base::asText(body))
+                                                               : json::write(decoded.value),
+                         decoded.typeByte, base::toBytes(body), isOuterForm};
     const bool isEditable =
         source.text.size() <= kMaxDecodedBytes && isEditableText(base::asBytes(source.text));
-    if (!isEditable || !encodePayload(source).error.empty()) {
+    if (!isEditable || !base::equal(encodePayload(source).bytes, bytes)) {
         return std::nullopt;
     }
     return source;
 }
 
-void addFieldReadings(const PayloadSource& source, std::size_t offset,
-                      std::vector<PayloadReading>& readings) {
-    constexpr std::size_t kMaxQuotedBytes = 36;
-    ParsedNotation parsed = parseNotation(source.text);
-    std::optional<json::Value>& root = parsed.result.value;
-    if (!root) {
-        return;
-    }
-    json::Value* field = nullptr;
-    for (const json::LocatedValue& located : json::locateValues(parsed.document, *root)) {
-        if (located.offset <= offset && !located.value->key.empty()) {
-            field = located.value;
+base::Phrase describeTextPosition(std::string_view text, std::size_t offset) {
+    std::size_t line = 1;
+    std::size_t column = 1;
+    for (const std::uint8_t byte : base::asBytes(text.substr(0, offset))) {
+        const bool isContinuationByte = (byte & 0xc0) == 0x80;
+        if (byte == '\n') {
+            ++line;
+            column = 1;
+        } else if (!isContinuationByte) {
+            ++column;
         }
     }
+    return base::phrase("line {0}, column {1}", std::to_string(line), std::to_string(column));
+}
+
+EncodedPayload makeLocatedError(const base::Phrase& error, std::string_view text,
+                                std::size_t offset) {
+    return {.error = base::phrase("{0} ({1})", error, describeTextPosition(text, offset)),
+            .errorOffset = offset};
+}
+
+EncodedPayload encodeHexText(std::string_view text) {
+    EncodedPayload result;
+    if (base::fromHex(text, result.bytes)) {
+        return result;
+    }
+    const std::string digits = "0123456789abcdefABCDEF";
+    std::size_t offset = text.find_first_not_of(digits + ": \t\r\n");
+    if (offset == text.npos) {
+        // The number of digits is odd, so report the first digit without a partner next to it.
+        offset = text.find_first_of(digits);
+        while (text.find_first_of(digits, offset + 1) == offset + 1) {
+            offset = text.find_first_of(digits, offset + 2);
+        }
+    }
+    return {.error = base::phrase("Invalid hex at {0}: expected pairs of digits (0-9, a-f)",
+                                  describeTextPosition(text, offset)),
+            .errorOffset = offset};
+}
+
+/// Parses a tree, and separates it from what names its format and type byte: the calls around it,
+/// and the label of a preview. It cannot be copied, because it points into its own members.
+class PayloadText {
+public:
+    explicit PayloadText(std::string_view text) : m_text(text), m_parsed(parseNotation(text)) {
+        if (m_parsed.value) {
+            m_tree = &*m_parsed.value;
+            unwrapCalls();
+            readLabel();
+        }
+    }
+    PayloadText(const PayloadText&) = delete;
+    PayloadText& operator=(const PayloadText&) = delete;
+
+    /// Returns null if the text is invalid.
+    json::Value* tree() const { return m_tree; }
+    const ValueSpan& span() const { return *m_span; }
+    /// Returns null unless the text names a format.
+    const PayloadCodec* codec() const { return m_codec; }
+    std::optional<std::uint8_t> typeByte() const { return m_typeByte; }
+    bool hasLiteralKeys() const { return m_parsed.hasLiteralKeys; }
+    bool isBare() const { return m_codec == nullptr && !m_typeByte; }
+
+    /// Returns the text of the tree. Bare text includes the surrounding whitespace.
+    std::string_view treeText() const {
+        return isBare() ? m_text : m_text.substr(m_span->begin, m_span->end - m_span->begin);
+    }
+
+    /// Returns true if the text was meant as notation that is not plain JSON, even if it is
+    /// invalid.
+    bool resemblesNotation() const {
+        const std::string_view start = m_text.substr(m_parsed.span.begin);
+        if (!start.starts_with('{') && !start.starts_with('[')) {
+            const std::string_view name = start.substr(0, start.find('('));
+            const bool isKnownCall = name == kTypeByteCall || findPayloadCodec(name) != nullptr;
+            return m_parsed.hasCalls && isKnownCall;
+        }
+        if (m_tree != nullptr) {
+            return m_parsed.hasCalls || m_parsed.hasLiteralKeys || m_parsed.hasByteEscapes;
+        }
+        // Text such as "[INFO] Starting…" is neither.
+        return (m_parsed.hasCalls && !m_parsed.value) || isShortened();
+    }
+
+    EncodedPayload describeSyntaxError() const {
+        const std::size_t offset = m_parsed.offset;
+        const base::Phrase position = describeTextPosition(m_text, offset);
+        if (m_parsed.exceedsLimits) {
+            return {.error = base::phrase("Invalid JSON: too many values or nested levels")};
+        }
+        if (isShortened()) {
+            return makeLocatedError(
+                base::phrase("Cannot send shortened text: copy the whole payload"), m_text,
+                m_text.rfind(kEllipsis));
+        }
+        if (offset >= m_text.size()) {
+            return {.error = base::phrase("Invalid JSON at {0}: unexpected end of input", position),
+                    .errorOffset = offset};
+        }
+        return {.error = base::phrase("Invalid JSON at {0}", position), .errorOffset = offset};
+    }
+
+private:
+    static constexpr std::string_view kEllipsis = "…";
+
+    /// Returns true if the text is cut off by an ellipsis, and is valid up to its last word.
+    bool isShortened() const {
+        const std::size_t cut = m_text.rfind(kEllipsis);
+        if (m_parsed.value || cut == m_text.npos) {
+            return false;
+        }
+        const std::string_view rest = m_text.substr(cut + kEllipsis.size());
+        const bool isAtEnd =
+            rest.find_first_not_of(" \r\n") == rest.npos || rest.starts_with(" · ");
+        return isAtEnd && m_text.find(' ', m_parsed.offset) >= cut;
+    }
+
+    void unwrapCalls() {
+        if (isCall(*m_tree, kTypeByteCall) && m_tree->children.size() == 2) {
+            const std::optional<std::int64_t> number = m_tree->children.front().toInteger();
+            if (!number || !std::in_range<std::uint8_t>(*number)) {
+                m_parsed.offset = m_span->children.front().begin;
+                m_tree = nullptr;
+                return;
+            }
+            m_typeByte = static_cast<std::uint8_t>(*number);
+            enterLastArgument();
+        }
+        if (m_tree->type == json::Type::Call && m_tree->children.size() == 1) {
+            m_codec = findPayloadCodec(m_tree->text);
+            if (m_codec != nullptr) {
+                enterLastArgument();
+            }
+        } else if (m_typeByte && m_tree->type == json::Type::String) {
+            m_codec = &findPayloadCodec(Syntax::Text);
+        }
+    }
+
+    void enterLastArgument() {
+        m_tree = &m_tree->children.back();
+        m_span = &m_span->children.back();
+    }
+
+    /// Accepts a label such as "· JSON (guess)" in any language.
+    void readLabel() {
+        constexpr std::string_view kSeparator = "· ";
+        const std::string_view rest = m_text.substr(m_parsed.offset);
+        if (m_tree == nullptr || rest.empty()) {
+            return;
+        }
+        if (rest.starts_with(kSeparator) && m_codec == nullptr && isContainer(*m_tree)) {
+            std::string name;
+            for (const char letter : rest.substr(kSeparator.size())) {
+                const char lower = static_cast<char>(letter | 0x20);
+                if (lower < 'a' || lower > 'z') {
+                    break;
+                }
+                name += lower;
+            }
+            m_codec = findPayloadCodec(name);
+        }
+        if (!rest.starts_with(kSeparator) || m_codec == nullptr) {
+            m_tree = nullptr;
+        }
+    }
+
+    const std::string_view m_text;
+    ParsedNotation m_parsed;
+    json::Value* m_tree = nullptr;
+    const ValueSpan* m_span = &m_parsed.span;
+    const PayloadCodec* m_codec = nullptr;
+    std::optional<std::uint8_t> m_typeByte;
+};
+
+/// Returns the offset of `wanted`, which is a part of `value`, or of its key.
+std::optional<std::size_t> findValueOffset(const json::Value& value, const ValueSpan& span,
+                                           const json::Value* wanted) {
+    if (&value == wanted) {
+        return span.keyBegin;
+    }
+    for (std::size_t i = 0; i < std::min(value.children.size(), span.children.size()); ++i) {
+        if (const auto offset = findValueOffset(value.children[i], span.children[i], wanted)) {
+            return offset;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Returns true if `value` has a call that the outer form with escaped fields lacks.
+bool hasTypedCall(const json::Value& value) {
+    if (value.type == json::Type::Call) {
+        return !findCallArgument(value, kBytesCall) && !findCallArgument(value, kBase64Call);
+    }
+    return std::ranges::any_of(value.children, hasTypedCall);
+}
+
+/// Encodes the tree of `text`, without a type byte.
+EncodedPayload encodePayloadText(const PayloadText& text, const PayloadCodec& codec,
+                                 const PayloadSource& source) {
+    json::Value& tree = *text.tree();
+    EncodedValue encoded;
+    if (containsKeyMask(source.text)) {
+        encoded.invalid = findEditedKeyMask(codec, tree, source.sample);
+    }
+    if (encoded.invalid != nullptr) {
+        encoded.error = describeKeyMask();
+    } else {
+        // JSON without a sample takes the whitespace from its own text.
+        const bool isTypedJson = codec.syntax == Syntax::Json && source.sample.empty();
+        const bool isOuterForm = source.isOuterForm && text.isBare();
+        encoded = encodeTree(
+            codec, tree,
+            isTypedJson ? base::asBytes(text.treeText()) : base::BytesView(source.sample),
+            isOuterForm ? PayloadForm::Outer : PayloadForm::Typed);
+    }
+    if (encoded.error.empty()) {
+        return {.bytes = std::move(encoded.bytes), .warning = std::move(encoded.warning)};
+    }
+    return makeLocatedError(
+        encoded.error, source.text,
+        findValueOffset(tree, text.span(), encoded.invalid).value_or(text.span().begin));
+}
+
+/// Returns the last protobuf field whose key starts at or before `offset`, or null.
+json::Value* findProtobufField(json::Value& value, const ValueSpan& span, std::size_t offset) {
+    json::Value* field = nullptr;
+    for (std::size_t i = 0; isContainer(value) && i < value.children.size(); ++i) {
+        if (span.children[i].keyBegin > offset) {
+            break;
+        }
+        if (json::Value* inner = findProtobufField(value.children[i], span.children[i], offset)) {
+            field = inner;
+        } else if (value.type == json::Type::Object) {
+            field = &value.children[i];
+        }
+    }
+    return field;
+}
+
+void addFieldReadings(base::BytesView bytes, const PayloadSource& source, std::size_t offset,
+                      std::vector<PayloadReading>& readings) {
+    constexpr std::size_t kMaxQuotedBytes = 36;
+    const PayloadText text(source.text);
+    if (text.tree() == nullptr || !text.isBare()) {
+        return;
+    }
+    json::Value* field = findProtobufField(*text.tree(), text.span(), offset);
     if (field == nullptr) {
         return;
     }
+    const json::Value original = *field;
+    json::Value message{json::Type::Object, {}, {original}};
+    const base::Bytes fieldBytes =
+        encodeTree(findPayloadCodec(Syntax::Protobuf), message, {}, PayloadForm::Typed).bytes;
     const bool isIndented = source.text.find('\n') != std::string::npos;
-    for (json::Value& reading : listProtobufFieldReadings(*field)) {
-        const std::string text = '"' + reading.key + "\": " + json::write(reading);
-        *field = std::move(reading);
-        readings.push_back({base::verbatim(base::truncateText(text, kMaxQuotedBytes)), source});
-        readings.back().source.text =
-            json::write(*root, isIndented ? json::Layout::Indented : json::Layout::Compact);
-    }
-}
-
-/// Replaces tokens in place, so that the layout and the escapes of other strings remain.
-std::string exposeBase64Fields(const std::string& text) {
-    std::optional<json::Value> root = json::parseStrictly(text, kMaxJsonDepth).value;
-    if (!root) {
-        return text;
-    }
-    std::string exposed;
-    std::size_t copied = 0;
-    for (const json::LocatedValue& located : json::locateValues(text, *root)) {
-        const std::string token = '"' + located.value->text + '"';
-        const bool isUnescaped = located.value->type == json::Type::String &&
-                                 text.compare(located.valueOffset, token.size(), token) == 0;
-        if (const auto call = isUnescaped ? toEditableBase64(located.value->text) : std::nullopt) {
-            exposed += text.substr(copied, located.valueOffset - copied) + json::write(*call);
-            copied = located.valueOffset + token.size();
+    for (const json::Value& reading : listProtobufFieldReadings(fieldBytes)) {
+        *field = reading;
+        PayloadSource other = source;
+        other.text =
+            json::write(*text.tree(), isIndented ? json::Layout::Indented : json::Layout::Compact);
+        if (reading != original && base::equal(encodePayload(other).bytes, bytes)) {
+            const std::string name = '"' + reading.key + "\": " + json::write(reading);
+            readings.push_back(
+                {base::verbatim(base::truncateText(name, kMaxQuotedBytes)), std::move(other)});
         }
     }
-    return exposed + text.substr(copied);
 }
 
-/// Returns the text of `sample` with the fields in the notation, or an empty string.
-std::string writeExposedSample(Syntax syntax, base::BytesView sample) {
-    if (syntax == Syntax::Json) {
-        return exposeBase64Fields(std::string(base::asText(sample)));
-    }
-    const std::optional<json::Value> value =
-        findPayloadCodec(syntax).decode(sample, toEditableField);
-    return value ? json::write(*value) : std::string();
-}
-
-bool isStructuredSyntax(Syntax syntax) {
-    return syntax != Syntax::Text && syntax != Syntax::Hex;
-}
-
-bool encodesEqually(const PayloadSource& a, const PayloadSource& b) {
-    const EncodedPayload encoded = encodePayload(a);
-    return encoded.error.empty() && encoded.bytes == encodePayload(b).bytes;
-}
-
-/// Returns a warning about the first call in `edited` whose place in `original` has another size.
-base::Phrase findResizedCall(const json::Value& original, const json::Value& edited,
-                             std::string_view key) {
-    if (original.type != edited.type) {
-        return {};
-    }
-    if (edited.type == json::Type::Call) {
-        const std::size_t before = original.children.front().text.size();
-        const std::size_t after = edited.children.front().text.size();
-        if (before == after) {
-            return {};
+/// Returns the source of text that names no format, and for which none is selected.
+base::Result<PayloadSource> readUnnamedText(const PayloadText& parsed, PayloadSource literal) {
+    if (parsed.resemblesNotation()) {
+        if (parsed.tree() == nullptr) {
+            return base::Error{parsed.describeSyntaxError().error};
         }
-        return base::phrase(
-            "The field \"{0}\" had {1} bytes and now has {2}. Update any length or checksum that "
-            "depends on it.",
-            base::printable(key.substr(0, kMaxDisplayedText)), before, after);
+        return base::Error{base::phrase(
+            "Cannot send the payload: its notation names no format. Select the format")};
     }
-    std::map<std::string, const json::Value*> originals;
-    const auto name = [](const json::Value& parent, std::size_t index) {
-        return parent.type == json::Type::Object ? parent.children[index].key
-                                                 : std::to_string(index);
-    };
-    for (std::size_t i = 0; i < original.children.size(); ++i) {
-        originals.emplace(name(original, i), &original.children[i]);
+    if (containsKeyMask(literal.text)) {
+        return base::Error{base::phrase(
+            "Cannot send a masked gossip key. To send a row of asterisks, select the text format")};
     }
-    for (std::size_t i = 0; i < edited.children.size(); ++i) {
-        const auto found = originals.find(name(edited, i));
-        if (found == originals.end()) {
-            continue;
-        }
-        if (base::Phrase text = findResizedCall(*found->second, edited.children[i], found->first);
-            !text.empty()) {
-            return text;
-        }
-    }
-    return {};
+    return literal;
 }
 
 }  // namespace
@@ -160,19 +339,96 @@ std::string_view syntaxName(Syntax syntax) {
 }
 
 std::optional<Syntax> parseSyntaxName(std::string_view name) {
-    const std::span<const PayloadCodec> codecs = listPayloadCodecs();
-    const auto codec = std::ranges::find(codecs, name, &PayloadCodec::id);
-    return codec == codecs.end() ? std::nullopt : std::optional(codec->syntax);
+    const PayloadCodec* codec = findPayloadCodec(name);
+    return codec == nullptr ? std::nullopt : std::optional(codec->syntax);
 }
 
 EncodedPayload encodePayload(const PayloadSource& source) {
-    EncodedPayload result = findPayloadCodec(source.syntax).encode(source);
+    Syntax syntax = source.syntax;
+    std::optional<std::uint8_t> typeByte = source.typeByte;
+    EncodedPayload result;
+    if (syntax == Syntax::Text) {
+        result.bytes = base::toBytes(source.text);
+    } else if (syntax == Syntax::Hex) {
+        result = encodeHexText(source.text);
+    } else {
+        const PayloadText text(source.text);
+        if (text.tree() == nullptr) {
+            return text.describeSyntaxError();
+        }
+        if (text.codec() != nullptr) {
+            syntax = text.codec()->syntax;
+        }
+        if (text.typeByte()) {
+            typeByte = text.typeByte();
+        }
+        result = encodePayloadText(text, findPayloadCodec(syntax), source);
+    }
     // The protobuf "{}" also has no bytes, but the user has entered that message.
-    const bool isEmptyInput = result.bytes.empty() && source.syntax != Syntax::Protobuf;
-    if (source.typeByte && result.error.empty() && !isEmptyInput) {
-        result.bytes.insert(result.bytes.begin(), *source.typeByte);
+    const bool isEmptyInput = result.bytes.empty() && syntax != Syntax::Protobuf;
+    if (typeByte && result.error.empty() && !isEmptyInput) {
+        result.bytes.insert(result.bytes.begin(), *typeByte);
     }
     return result;
+}
+
+base::Phrase describeResizedField(const PayloadSource& source) {
+    return encodePayload(source).warning;
+}
+
+base::Result<PayloadSource> readPayloadSource(std::string text, const SourceOptions& options) {
+    const DecodedPayload sample = decodePayload(options.sample);
+    PayloadSource source{options.syntax.value_or(Syntax::Text), text, options.typeByte};
+    if (sample.isStructured()) {
+        source.syntax = options.syntax.value_or(findPayloadCodec(sample.format)->syntax);
+        source.typeByte = options.typeByte ? options.typeByte : sample.typeByte;
+        source.sample =
+            base::toBytes(base::BytesView(options.sample).subspan(sample.typeByte ? 1 : 0));
+    }
+    if (options.syntax && !findPayloadCodec(*options.syntax).hasFields()) {
+        return source;
+    }
+    const PayloadText parsed(text);
+    const PayloadCodec* named = parsed.tree() ? parsed.codec() : nullptr;
+    if (named == nullptr && source.syntax == Syntax::Text) {
+        return readUnnamedText(parsed, std::move(source));
+    }
+    if (parsed.tree() == nullptr) {
+        return source;
+    }
+    if (parsed.isBare()) {
+        source.isOuterForm =
+            !source.sample.empty() && !parsed.hasLiteralKeys() && !hasTypedCall(*parsed.tree());
+        return source;
+    }
+    if (named != nullptr && options.syntax.value_or(named->syntax) != named->syntax) {
+        return base::Error{
+            base::phrase("Invalid format: the payload names the format {0}", named->id)};
+    }
+    if (parsed.typeByte() && options.typeByte && parsed.typeByte() != options.typeByte) {
+        return base::Error{base::phrase("Invalid type byte: the payload has the type byte {0}",
+                                        int{*parsed.typeByte()})};
+    }
+    source.typeByte = parsed.typeByte() ? parsed.typeByte() : options.typeByte;
+    if (named == nullptr) {
+        return source;
+    }
+    source.syntax = named->syntax;
+    if (named->hasFields()) {
+        return source;
+    }
+    // These syntaxes take the argument itself as their text.
+    source.text = parsed.tree()->text;
+    const EncodedPayload encoded = encodePayloadText(parsed, *named, {named->syntax, text});
+    if (!encoded.error.empty()) {
+        return base::Error{encoded.error};
+    }
+    return source;
+}
+
+bool namesPayloadFormat(std::string_view text) {
+    const PayloadText parsed(text);
+    return parsed.tree() != nullptr && parsed.codec() != nullptr;
 }
 
 PayloadSource toHexSource(base::BytesView bytes) {
@@ -198,7 +454,14 @@ std::optional<PayloadSource> toTextSource(base::BytesView bytes) {
 }
 
 std::optional<PayloadSource> toJsonSource(base::BytesView bytes) {
-    return toStructuredSource(bytes, decodePayload(bytes));
+    if (auto source = toStructuredSource(bytes, decodePayloadTree(bytes), PayloadForm::Typed)) {
+        return source;
+    }
+    return toOuterSource(bytes);
+}
+
+std::optional<PayloadSource> toOuterSource(base::BytesView bytes) {
+    return toStructuredSource(bytes, decodePayload(bytes), PayloadForm::Outer);
 }
 
 PayloadSource toReadableSource(base::BytesView bytes) {
@@ -215,10 +478,11 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
                                                 std::size_t offset) {
     std::vector<PayloadReading> readings;
     if (shown.syntax == Syntax::Protobuf) {
-        addFieldReadings(shown, offset, readings);
+        addFieldReadings(bytes, shown, offset, readings);
     }
     for (const DecodedPayload& decoded : listPayloadDecodings(bytes)) {
-        std::optional<PayloadSource> source = toStructuredSource(bytes, decoded);
+        std::optional<PayloadSource> source =
+            toStructuredSource(bytes, decoded, PayloadForm::Typed);
         if (source && (source->syntax != shown.syntax || source->typeByte != shown.typeByte)) {
             readings.push_back({decoded.describeFormat(), *std::move(source)});
         }
@@ -227,39 +491,19 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
 }
 
 PayloadSource indentSource(PayloadSource source) {
+    if (!findPayloadCodec(source.syntax).hasFields()) {
+        return source;
+    }
+    const ParsedNotation parsed = parseNotation(source.text);
     const bool isTypedJson = source.syntax == Syntax::Json && source.sample.empty();
-    if (!isStructuredSyntax(source.syntax) || isTypedJson ||
-        !parseNotation(source.text).result.value) {
+    if (isTypedJson || !parsed.value || parsed.offset != source.text.size()) {
         return source;
     }
     PayloadSource indented = source;
-    indented.text = indentNotation(source.text);
-    if (!source.unindentedEnd) {
-        // Go's json.Encoder ends each value with a line break.
-        indented.unindentedEnd = source.text.substr(source.text.find_last_not_of(" \t\r\n") + 1);
-    }
-    return encodesEqually(indented, source) ? indented : source;
-}
-
-PayloadSource exposeFields(PayloadSource source) {
-    if (!isStructuredSyntax(source.syntax) || source.sample.empty()) {
-        return source;
-    }
-    PayloadSource exposed = source;
-    exposed.text = writeExposedSample(source.syntax, source.sample);
-    const bool isEditable =
-        exposed.text.size() <= kMaxDecodedBytes && isEditableText(base::asBytes(exposed.text));
-    return isEditable && encodesEqually(exposed, source) ? exposed : source;
-}
-
-base::Phrase describeResizedField(const PayloadSource& source) {
-    if (!isStructuredSyntax(source.syntax) || source.text.find("(\"") == std::string::npos) {
-        return {};
-    }
-    const auto original =
-        parseNotation(writeExposedSample(source.syntax, source.sample)).result.value;
-    const auto edited = parseNotation(source.text).result.value;
-    return original && edited ? findResizedCall(*original, *edited, {}) : base::Phrase();
+    indented.text = json::write(*parsed.value, json::Layout::Indented);
+    const EncodedPayload encoded = encodePayload(indented);
+    return encoded.error.empty() && encoded.bytes == encodePayload(source).bytes ? indented
+                                                                                 : source;
 }
 
 }  // namespace swimscope::app_protocols

@@ -9,6 +9,7 @@
 
 #include "engine/base/bytes.h"
 #include "engine/base/phrase.h"
+#include "engine/base/result.h"
 
 /// Converts between a payload and the text that a user edits, for the GUI and the CLI. All
 /// functions accept untrusted input and are thread-safe.
@@ -21,14 +22,13 @@ struct PayloadSource {
         Text,
         /// Pairs of digits. Whitespace and colons are ignored.
         Hex,
-        /// A JSON value, which is validated and sent unchanged. This syntax and the following
-        /// ones also accept the calls of field_notation.h.
+        /// This syntax and the following ones are a tree in the notation of notation.h. A format or
+        /// a type byte in the text overrides that of the source. JSON takes its whitespace from the
+        /// sample, and is sent as typed if there is none.
         Json,
-        /// A JSON value, which is sent as msgpack.
         Msgpack,
-        /// A JSON value in the notation of protobuf_json.h.
         Protobuf,
-        /// A JSON value in the notation of gob_json.h. Requires `sample`.
+        /// Requires `sample`.
         Gob,
     };
     Syntax syntax = Syntax::Text;
@@ -38,8 +38,9 @@ struct PayloadSource {
     std::optional<std::uint8_t> typeByte{};
     /// A payload without its type byte, which supplies what the text cannot express.
     base::Bytes sample{};
-    /// Set by indentSource(). JSON is then sent without whitespace, and followed by this text.
-    std::optional<std::string> unindentedEnd{};
+    /// True if `text` was edited from the outer form of `sample`, which then also supplies the
+    /// types that this form has lost.
+    bool isOuterForm = false;
 
     bool operator==(const PayloadSource&) const = default;
 };
@@ -54,16 +55,39 @@ struct EncodedPayload {
     base::Phrase error{};
     /// A byte offset in the text of the source, or its size if the text is incomplete.
     std::optional<std::size_t> errorOffset{};
+    /// Names the first field with opaque content whose size differs from that in the sample.
+    base::Phrase warning{};
 };
 EncodedPayload encodePayload(const PayloadSource& source);
+/// Returns the warning of encodePayload().
+base::Phrase describeResizedField(const PayloadSource& source);
 
-/// Each returns a source that encodes to `bytes`, or nullopt if there is none. Only msgpack and
-/// gob can encode to other bytes, with the same values and types. The type byte is that of
-/// decodePayload().
+/// What a user has selected besides the text.
+struct SourceOptions {
+    std::optional<PayloadSource::Syntax> syntax{};
+    std::optional<std::uint8_t> typeByte{};
+    /// A received payload. Its format and type byte apply unless something else names a format.
+    base::Bytes sample{};
+};
+/// Returns the source for typed or pasted text, which can be self-contained text or a preview.
+/// Other text is literal unless the options select a format. With the syntax Text or Hex, all text
+/// is literal.
+///
+/// Fails for notation without a format, for masked or shortened text without a format, and for text
+/// that contradicts the options. encodePayload() reports all other errors.
+base::Result<PayloadSource> readPayloadSource(std::string text, const SourceOptions& options = {});
+/// Returns true for self-contained text that is not plain, and for a preview with its label.
+bool namesPayloadFormat(std::string_view text);
+
+/// Each returns a source that encodes to `bytes`, or nullopt if there is none. The type byte is
+/// that of decodePayload().
 PayloadSource toHexSource(base::BytesView bytes);
 std::optional<PayloadSource> toTextSource(base::BytesView bytes);
-/// The text of the result is JSON, in the format that decodePayload() detects.
+/// The text of the result is the tree of decodePayloadTree(), or the outer form if the tree is too
+/// long for an editor.
 std::optional<PayloadSource> toJsonSource(base::BytesView bytes);
+/// The text of the result is valid JSON: the value of decodePayload(), or the payload's own JSON.
+std::optional<PayloadSource> toOuterSource(base::BytesView bytes);
 /// Returns the first of the JSON, text and hex sources that exists.
 PayloadSource toReadableSource(base::BytesView bytes);
 
@@ -80,11 +104,5 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
 /// Puts each value on its own line, unless that would change the payload. JSON that the user has
 /// typed keeps its layout.
 PayloadSource indentSource(PayloadSource source);
-/// Rewrites the readable Base64 and binary fields of an unedited source as escaped text. The result
-/// encodes to the same bytes.
-PayloadSource exposeFields(PayloadSource source);
-/// Returns a warning about the first field in the notation whose size differs from that in the
-/// sample, or an empty phrase.
-base::Phrase describeResizedField(const PayloadSource& source);
 
 }  // namespace swimscope::app_protocols

@@ -111,27 +111,25 @@ std::optional<std::vector<WireFields>> splitDelimitedMessages(base::BytesView by
     return messages;
 }
 
-json::Value convertProtobufMessage(const WireFields& fields, int depth, const FieldReader& reader);
+json::Value convertProtobufMessage(const WireFields& fields, int depth, PayloadForm form);
 
 /// Returns an object for one message, and an array for length-prefixed messages.
-std::optional<json::Value> guessMessages(base::BytesView bytes, int depth,
-                                         const FieldReader& reader) {
+std::optional<json::Value> guessMessages(base::BytesView bytes, int depth, PayloadForm form) {
     if (bytes.empty() || depth > kMaxProtobufDepth) {
         return std::nullopt;
     }
     const auto single = splitFields(bytes);
     // A length can pass for a tag. Encoders write the fields in order, which chance rarely does.
     if (single && std::ranges::is_sorted(*single, {}, &WireField::number)) {
-        return convertProtobufMessage(*single, depth, reader);
+        return convertProtobufMessage(*single, depth, form);
     }
     const auto messages = splitDelimitedMessages(bytes);
     if (!messages) {
-        return single ? std::optional(convertProtobufMessage(*single, depth, reader))
-                      : std::nullopt;
+        return single ? std::optional(convertProtobufMessage(*single, depth, form)) : std::nullopt;
     }
     json::Value array{json::Type::Array};
     for (const WireFields& fields : *messages) {
-        array.children.push_back(convertProtobufMessage(fields, depth, reader));
+        array.children.push_back(convertProtobufMessage(fields, depth, form));
     }
     return array;
 }
@@ -143,7 +141,7 @@ bool isOrdinaryFloat(double number) {
 
 /// Returns the suffix of the key, and the value.
 std::pair<std::string_view, json::Value> guessFieldValue(const WireField& field, int depth,
-                                                         const FieldReader& reader) {
+                                                         PayloadForm form) {
     if (field.wireType == Varint) {
         return {"", json::makeNumber(std::to_string(static_cast<std::int64_t>(field.bits)))};
     }
@@ -165,23 +163,23 @@ std::pair<std::string_view, json::Value> guessFieldValue(const WireField& field,
     // The tag of a string in field 1 is a line break, with which text rarely starts.
     const bool isText = base::isPrintableUtf8(field.content);
     if (!isText || base::asText(field.content).starts_with('\n')) {
-        if (auto nested = guessMessages(field.content, depth + 1, reader)) {
+        if (auto nested = guessMessages(field.content, depth + 1, form)) {
             return {nested->type == json::Type::Array ? ":delimited" : "", *std::move(nested)};
         }
-    }
-    if (std::optional<json::Value> content = readStringField(reader, field.content)) {
-        return {"", *std::move(content)};
     }
     if (isText) {
         return {"", json::makeString(base::asText(field.content))};
     }
+    if (form == PayloadForm::Typed) {
+        return {"", makeBytesCall(kBytesCall, field.content)};
+    }
     return {":bytes", json::makeString(base::toHex(field.content))};
 }
 
-json::Value convertProtobufMessage(const WireFields& fields, int depth, const FieldReader& reader) {
+json::Value convertProtobufMessage(const WireFields& fields, int depth, PayloadForm form) {
     json::Value message{json::Type::Object};
     for (const WireField& field : fields) {
-        auto [suffix, value] = guessFieldValue(field, depth, reader);
+        auto [suffix, value] = guessFieldValue(field, depth, form);
         const std::string key = std::to_string(field.number).append(suffix);
         const bool isRepetition = !message.children.empty() && message.children.back().key == key;
         if (!isRepetition || value.type == json::Type::Array) {
@@ -414,7 +412,7 @@ json::Value readPackedVarints(const WireField& field) {
 }
 
 json::Value readNestedMessages(const WireField& field) {
-    return guessMessages(field.content, 1, /*reader=*/{}).value_or(json::Value());
+    return guessMessages(field.content, 1, PayloadForm::Outer).value_or(json::Value());
 }
 
 /// One way to read a field. It applies only if its result encodes to the same bytes.
@@ -448,8 +446,8 @@ constexpr FieldReading kFieldReadings[] = {
 
 }  // namespace
 
-std::optional<json::Value> decodeProtobuf(base::BytesView bytes, const FieldReader& fields) {
-    return bytes.size() <= kMaxDecodedBytes ? guessMessages(bytes, 0, fields) : std::nullopt;
+std::optional<json::Value> decodeProtobuf(base::BytesView bytes, PayloadForm form) {
+    return bytes.size() <= kMaxDecodedBytes ? guessMessages(bytes, 0, form) : std::nullopt;
 }
 
 EncodedValue encodeProtobuf(const json::Value& value) {
@@ -461,9 +459,7 @@ EncodedValue encodeProtobuf(const json::Value& value) {
     return {*std::move(bytes)};
 }
 
-std::vector<json::Value> listProtobufFieldReadings(const json::Value& field) {
-    const json::Value original{json::Type::Object, {}, {field}};
-    const base::Bytes bytes = encodeProtobuf(original).bytes;
+std::vector<json::Value> listProtobufFieldReadings(base::BytesView bytes) {
     const std::optional<WireFields> repetitions = splitFields(bytes);
     std::vector<json::Value> readings;
     if (!repetitions) {
@@ -480,7 +476,7 @@ std::vector<json::Value> listProtobufFieldReadings(const json::Value& field) {
         // The text is what the user edits, and it cannot hold a string that is not valid UTF-8.
         const std::string text = json::write(message);
         const std::optional<json::Value> parsed = json::parse(text, kMaxJsonDepth);
-        if (parsed && encodeProtobuf(*parsed).bytes == bytes && text != json::write(original)) {
+        if (parsed && base::equal(encodeProtobuf(*parsed).bytes, bytes)) {
             readings.push_back(std::move(message.children.front()));
         }
     }

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "engine/app_protocols/payload/encoded_value.h"
-#include "engine/app_protocols/payload/field_notation.h"
+#include "engine/app_protocols/payload/notation.h"
 
 /// Converts between protobuf and JSON without a schema. Callable from any thread.
 ///
@@ -14,7 +14,7 @@
 ///
 ///  - double, float, fixed64, fixed32: a number of that fixed width
 ///  - sint: a ZigZag varint
-///  - bytes: a string of hex digits
+///  - bytes: a string of hex digits. The typed form has bytes("…") without a type in the key.
 ///  - packed: an array of varints in one field
 ///  - delimited: an array of length-prefixed messages in one field
 ///
@@ -26,12 +26,12 @@ namespace swimscope::app_protocols {
 ///
 /// Returns nullopt if `bytes` is empty, malformed or longer than kMaxDecodedBytes, or if it has a
 /// group, a padded varint or an implausible field number.
-std::optional<json::Value> decodeProtobuf(base::BytesView bytes, const FieldReader& fields = {});
+std::optional<json::Value> decodeProtobuf(base::BytesView bytes,
+                                          PayloadForm form = PayloadForm::Outer);
 
 EncodedValue encodeProtobuf(const json::Value& value);
 
-/// Returns the other keys and values that encode to the same bytes as `field`, which is a member of
-/// a message.
-std::vector<json::Value> listProtobufFieldReadings(const json::Value& field);
+/// Returns the keys and values that encode to `bytes`, which has the repetitions of one field.
+std::vector<json::Value> listProtobufFieldReadings(base::BytesView bytes);
 
 }  // namespace swimscope::app_protocols

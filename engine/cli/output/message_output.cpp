@@ -89,7 +89,7 @@ std::string formatMessageContent(const events::MessageRecord& message, bool isCo
     const std::size_t limit = kMessagePreviewChars + (isComplete ? 4 * payload.size() : 0);
     const bool isText =
         !payload.empty() && base::isPrintableUtf8(payload) && message.header->format.empty();
-    if (!isText || app_protocols::previewWithFields(payload, limit) !=
+    if (!isText || app_protocols::previewPayloadTree(payload, limit) !=
                        app_protocols::previewPayload(payload, limit)) {
         return printable(events::previewMessage(message, limit).english());
     }
@@ -188,7 +188,7 @@ void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
             return;
         }
     }
-    const auto source = app_protocols::toJsonSource(*message.payload);
+    const auto source = app_protocols::toOuterSource(*message.payload);
     if (!source) {
         return;
     }

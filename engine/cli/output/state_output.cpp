@@ -6,7 +6,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/payload/comparison.h"
-#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/base/format.h"
 #include "engine/base/redactor.h"
 #include "engine/cli/output/json_line.h"
@@ -29,9 +29,9 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
     }
     const base::BytesView bytes = *row.payload;
     // A preview alone does not decode a large state.
-    const app_protocols::DecodedPayload decoded = app_protocols::decodeWithFields(bytes);
+    const app_protocols::DecodedPayload decoded = app_protocols::decodePayloadTree(bytes);
     if (!decoded.isStructured() || decoded.isGuess()) {
-        return app_protocols::previewWithFields(bytes, limit).english();
+        return app_protocols::previewPayloadTree(bytes, limit).english();
     }
     return app_protocols::previewPayload(base::asBytes(json::write(decoded.value)), limit)
         .english();

@@ -14,7 +14,7 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
         }
     } else if (name == "--sample") {
         sample.clear();
-        if (!base::fromHex(value, sample) || !app_protocols::toJsonSource(sample)) {
+        if (!base::fromHex(value, sample) || !app_protocols::toOuterSource(sample)) {
             return base::Error{base::phrase(
                 "Invalid sample: expected a JSON, msgpack, protobuf or gob payload in hex")};
         }
@@ -30,7 +30,7 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
 
 base::Result<app_protocols::EncodedPayload> PayloadOptions::encode(std::string text) const {
     app_protocols::PayloadSource source =
-        app_protocols::toJsonSource(sample).value_or(app_protocols::PayloadSource());
+        app_protocols::toOuterSource(sample).value_or(app_protocols::PayloadSource());
     const app_protocols::PayloadSource received = source;
     source.syntax = syntax.value_or(source.syntax);
     source.text = std::move(text);

@@ -74,9 +74,13 @@ base::Bytes setMetadataField(base::BytesView meta, base::BytesView peerMeta, con
     json::Value fields = app_protocols::decodePayload(meta).value;
     setJsonField(fields, peer.value, key, text);
     // Only msgpack has values that JSON cannot represent.
-    Source source = app_protocols::toJsonSource(peerMeta).value_or(
+    Source source = app_protocols::toOuterSource(peerMeta).value_or(
         Source{.syntax = Source::Syntax::Msgpack, .typeByte = peer.typeByte});
     source.text = json::write(fields);
+    if (source.syntax == Source::Syntax::Json) {
+        // The whitespace of the sample would replace the marker.
+        source.sample.clear();
+    }
     if (base::asText(meta).starts_with(app_protocols::kSwimscopeJsonPrefix)) {
         source.text.replace(0, 1, app_protocols::kSwimscopeJsonPrefix);
     }

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/base/redactor.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"
@@ -12,17 +12,16 @@ namespace {
 
 constexpr std::size_t kMessagePreviewChars = 200;
 
-/// Returns an empty string if the payload has no decoded field. The limit covers a UDP packet.
+/// Returns an empty string if the payload is not structured. The limit covers a UDP packet.
 QString decodeFieldsForSearch(base::BytesView payload) {
     constexpr std::size_t kMaxSearchedBytes = 2048;
     if (payload.size() > kMaxSearchedBytes) {
         return {};
     }
-    const app_protocols::DecodedPayload decoded = app_protocols::decodePayload(payload);
-    const auto value =
-        decoded.isStructured() ? app_protocols::revealFields(payload, decoded) : std::nullopt;
-    return value ? QString::fromStdString(json::write(*value).substr(0, kMaxSearchedBytes))
-                 : QString();
+    const app_protocols::DecodedPayload decoded = app_protocols::decodePayloadTree(payload);
+    return decoded.isStructured()
+               ? QString::fromStdString(json::write(decoded.value).substr(0, kMaxSearchedBytes))
+               : QString();
 }
 
 /// Returns the name, the address and the IP address of the first sender, as far as they are known.

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/app_protocols/payload/nested_fields.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
 #include "gui/models/common/engine_text.h"
@@ -50,8 +50,7 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
     }
     json::Value shown = decoded.value;
     if (decoded.productFormat.empty()) {
-        shown =
-            app_protocols::revealFields(toBytesView(payload), decoded).value_or(std::move(shown));
+        shown = app_protocols::decodePayloadTree(toBytesView(payload)).value;
     }
     return PayloadJson{translatePhrase(decoded.describeFormat()),
                        QString::fromStdString(json::write(shown, json::Layout::Indented)),

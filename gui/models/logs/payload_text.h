@@ -10,7 +10,7 @@ struct PayloadJson {
     /// Name of the payload's format, such as "JSON", "msgpack" or "Serf user event".
     QString format;
     /// Indented JSON with the keys and numbers of the payload. Invisible characters are escaped.
-    /// Readable Base64 and binary fields are decoded; see app_protocols::revealFields().
+    /// Readable Base64 and binary fields are decoded; see app_protocols::decodePayloadTree().
     QString text;
     /// Like `text` without decoded fields, so that it is valid JSON.
     QString outerText;

@@ -211,8 +211,14 @@ void PayloadEditor::showReading(const Source& source) {
 }
 
 PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
-    const Source exposed = m_usesFieldNotation ? app_protocols::exposeFields(source) : source;
-    return m_isExpanded ? app_protocols::indentSource(exposed) : exposed;
+    const bool needsOuterForm = !m_usesFieldNotation && !source.sample.empty();
+    const base::Bytes bytes =
+        needsOuterForm ? app_protocols::encodePayload(source).bytes : base::Bytes();
+    std::optional<Source> shown = app_protocols::toOuterSource(bytes);
+    if (!shown || shown->syntax != source.syntax || shown->typeByte != source.typeByte) {
+        shown = source;
+    }
+    return m_isExpanded ? app_protocols::indentSource(*shown) : *shown;
 }
 
 void PayloadEditor::decodeAs(const Source& source) {
@@ -246,7 +252,7 @@ void PayloadEditor::replaceContent(const Content& content,
 PayloadEditor::Content PayloadEditor::toContent(const app_protocols::EncodedPayload& encoded,
                                                 const Source& source) {
     return {toByteArray(encoded.bytes), translatePhrase(encoded.error), source,
-            translatePhrase(app_protocols::describeResizedField(source))};
+            translatePhrase(encoded.warning)};
 }
 
 void PayloadEditor::useTextOnly() {
@@ -450,8 +456,10 @@ PayloadEditor::Source PayloadEditor::readSource() const {
     QString text = m_text->document()->toRawText();
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
     Source source{.syntax = m_shown.syntax, .text = text.toStdString(), .sample = m_shown.sample};
-    if (!text.isEmpty()) {
-        source.unindentedEnd = m_shown.unindentedEnd;
+    source.isOuterForm = m_shown.isOuterForm;
+    if (text.isEmpty() && source.syntax == Source::Syntax::Json) {
+        // New JSON is sent as typed, and not with the whitespace of the deleted text.
+        source.sample.clear();
     }
     if (m_view == Json) {
         source.syntax = static_cast<Source::Syntax>(m_encoding->currentData().toInt());

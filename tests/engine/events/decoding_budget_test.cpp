@@ -76,7 +76,7 @@ TEST(DecodingBudget, LimitsTheOutputOfEveryFormat) {
             ASSERT_EQ(payloads[codec.id].empty(), codec.decode == nullptr);
             for (const std::string& payload : payloads[codec.id]) {
                 const std::optional<json::Value> value =
-                    codec.decode(base::asBytes(payload), /*fields=*/{});
+                    codec.decode(base::asBytes(payload), app_protocols::PayloadForm::Outer);
                 EXPECT_TRUE(value || count > 1) << "the payload must be valid";
                 EXPECT_LE(json::write(value.value_or(json::Value())).size(),
                           app_protocols::findDecodingBudget(payload.size()));

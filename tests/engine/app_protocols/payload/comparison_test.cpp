@@ -41,7 +41,7 @@ std::string makeProtobufMapEntry(const std::string& key, const std::string& valu
 TEST(PayloadComparison, IgnoresOrderAndEncodingOfJsonAndMsgpack) {
     const std::string state = R"({"x":1,"y":[2,3,{"a":[4,5],"b":null}]})";
     EXPECT_EQ(diffPayloads(state, R"({"y": [{"b":null,"a":[5,4]}, 3, 2.0], "\u0078": 1})"), "");
-    EXPECT_EQ(diffPayloads("\x82\xa1x\x01\xa1y\x92\x02\x03", "\x82\xa1y\x92\x03\x02\xa1x\xcc\x01"),
+    EXPECT_EQ(diffPayloads("\x82\xa1x\x01\xa1y\x92\x02\x03", "\x82\xa1y\x92\x03\x02\xa1x\xd0\x01"),
               "");
 }
 

@@ -11,7 +11,7 @@ namespace {
 using SourceSyntax = PayloadSource::Syntax;
 
 PayloadSource toJsonOrHexSource(base::BytesView bytes) {
-    return toJsonSource(bytes).value_or(toHexSource(bytes));
+    return toOuterSource(bytes).value_or(toHexSource(bytes));
 }
 
 PayloadSource openHexPayload(const char* hex) {
@@ -159,11 +159,12 @@ TEST(PayloadSource, KeepsTheTypeOfEachPositionOfAMsgpackStruct) {
     EXPECT_EQ(editHexPayload("93 d100c8 ccc8 01", "[200,200,2]"), "93d100c8ccc802");
     EXPECT_EQ(editHexPayload("92 a161 c40161", R"(["b","b"])"), "92a162c40162");
     EXPECT_EQ(editHexPayload("92 a1ff a430786666", R"(["0xff","0xff"])"), "92a1ffa430786666");
-    EXPECT_TRUE(editHexPayload("92 d100c8 ccc8", "[200]").starts_with("Invalid sample"));
+    EXPECT_EQ(editHexPayload("92 d100c8 ccc8", "[200]"), "91d100c8");
 }
 
-TEST(PayloadSource, OpensHexIfEqualTextHasSeveralTypes) {
-    EXPECT_EQ(openHexPayload("92 81a176d100c8 81a176ccc8").syntax, SourceSyntax::Hex);
+TEST(PayloadSource, KeepsEqualTextWithSeveralTypes) {
+    EXPECT_EQ(editHexPayload("93 81a176d100c8 81a176ccc8 01", R"([{"v":200},{"v":200},2])"),
+              "9381a176d100c881a176ccc802");
 }
 
 TEST(FieldNotation, WorksWithoutASample) {
@@ -193,7 +194,7 @@ TEST(FieldNotation, LocatesErrors) {
 }
 
 PayloadSource openInEditor(const std::string& bytes) {
-    return indentSource(exposeFields(toJsonSource(base::asBytes(bytes)).value()));
+    return indentSource(toJsonSource(base::asBytes(bytes)).value());
 }
 
 TEST(FieldNotation, AnEditOfJsonChangesNothingElse) {
@@ -214,8 +215,10 @@ TEST(FieldNotation, AnEditOfJsonChangesNothingElse) {
         "The field \"Content\" had 16 bytes and now has 19."));
 }
 
-TEST(FieldNotation, JsonWithItsOwnWhitespaceIsNotIndented) {
-    EXPECT_EQ(openInEditor(R"({"a": 1})").text, R"({"a": 1})");
+TEST(FieldNotation, IndentsReceivedJsonButNotTypedJson) {
+    const PayloadSource source = openInEditor(R"({"a" : 1})");
+    EXPECT_EQ(source.text, "{\n  \"a\": 1\n}");
+    EXPECT_EQ(base::asText(encodePayload(source).bytes), R"({"a" : 1})");
     EXPECT_EQ(indentSource({SourceSyntax::Json, "[1]"}).text, "[1]");
 }
 
@@ -225,7 +228,7 @@ TEST(FieldNotation, EveryByteOfABinaryFieldSurvivesTheEditor) {
         for (const std::string& payload :
              {"\x92\xc4\x11" + field + "\xa1x", "\x81\xa1k\xb1" + field, "\x12\x11" + field}) {
             const PayloadSource source = openInEditor(payload);
-            ASSERT_NE(source.text.find("bytes(\"\\xffsensors"), std::string::npos) << source.text;
+            ASSERT_NE(source.text.find("(\"\\xffsensors"), std::string::npos) << source.text;
             ASSERT_EQ(base::asText(encodePayload(source).bytes), payload) << source.text;
         }
     }

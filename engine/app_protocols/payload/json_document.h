@@ -1,0 +1,18 @@
+#pragma once
+
+#include <optional>
+
+#include "engine/app_protocols/payload/encoded_value.h"
+#include "engine/app_protocols/payload/notation.h"
+
+/// JSON as a payload format. All functions accept untrusted input and are thread-safe.
+namespace swimscope::app_protocols {
+
+/// Returns nullopt unless `bytes` is one object or array.
+std::optional<json::Value> decodeJsonDocument(base::BytesView bytes, PayloadForm form);
+
+/// Copies the whitespace and the unchanged values from `sample`, which can also be the notation of
+/// `value` itself. Without a sample, the result is compact.
+EncodedValue encodeJsonDocument(const json::Value& value, base::BytesView sample, PayloadForm form);
+
+}  // namespace swimscope::app_protocols
