@@ -149,6 +149,11 @@ std::optional<json::Value> decodeJsonDocument(base::BytesView bytes, PayloadForm
                                       : parseJsonDocument(text).value;
 }
 
+bool hasByteBeforeJson(base::BytesView bytes) {
+    return base::asText(bytes.first(std::min<std::size_t>(bytes.size(), 2))).find_first_of("{[") ==
+           1;
+}
+
 EncodedValue encodeJsonDocument(const json::Value& value, base::BytesView sample, PayloadForm) {
     if (const json::Value* invalid = findNonJsonValue(value)) {
         if (invalid->hasLiteralKey) {

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/gob_json.h"
+#include "engine/app_protocols/payload/json_document.h"
 #include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/base/redactor.h"
 
@@ -44,6 +45,10 @@ std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::
                                               PayloadForm form) {
     const PayloadCodec& codec = findPayloadCodec(candidate.syntax);
     if (codec.format == Format::Text && candidate.hasTypeByte && bytes.size() <= kMinTextRun) {
+        return std::nullopt;
+    }
+    const bool isBareJson = codec.format == Format::Json && !candidate.hasTypeByte;
+    if (isBareJson && form == PayloadForm::Typed && hasByteBeforeJson(bytes)) {
         return std::nullopt;
     }
     std::optional<json::Value> value =
@@ -256,14 +261,16 @@ std::string toSelfContainedText(base::BytesView bytes, json::Layout layout) {
 base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
     DecodedPayload decoded =
         bytes.size() <= findPreviewedBytes(maxChars) ? decodePayloadTree(bytes) : DecodedPayload();
-    if (decoded.format == Format::Text && decoded.typeByte) {
+    const std::string_view text = base::asText(bytes);
+    if (decoded.format == Format::Text && !decoded.typeByte && namesPayloadFormat(text)) {
+        decoded.value = makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes);
+    } else if (decoded.format == Format::Text && decoded.typeByte) {
         decoded.value = json::makeString(base::asText(bytes.subspan(1)));
     } else if (!decoded.isStructured()) {
         return previewPayload(bytes, maxChars);
     }
     const bool isPlainJson =
         decoded.format == Format::Json && !decoded.typeByte && !containsCall(decoded.value);
-    const std::string_view text = base::asText(bytes);
     if (isPlainJson && text.find_first_of("\r\n\t\\") == text.npos &&
         base::isPrintableUtf8(bytes)) {
         return formatLine(text, maxChars);

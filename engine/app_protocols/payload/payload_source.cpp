@@ -129,7 +129,7 @@ public:
             return m_parsed.hasCalls || m_parsed.hasLiteralKeys || m_parsed.hasByteEscapes;
         }
         // Text such as "[INFO] Starting…" is neither.
-        return (m_parsed.hasCalls && !m_parsed.value) || isShortened();
+        return (m_parsed.hasCalls && !m_parsed.value) || findCut();
     }
 
     EncodedPayload describeSyntaxError() const {
@@ -138,10 +138,9 @@ public:
         if (m_parsed.exceedsLimits) {
             return {.error = base::phrase("Invalid JSON: too many values or nested levels")};
         }
-        if (isShortened()) {
+        if (const std::optional<std::size_t> cut = findCut()) {
             return makeLocatedError(
-                base::phrase("Cannot send shortened text: copy the whole payload"), m_text,
-                m_text.rfind(kEllipsis));
+                base::phrase("Cannot send shortened text: copy the whole payload"), m_text, *cut);
         }
         if (offset >= m_text.size()) {
             return {.error = base::phrase("Invalid JSON at {0}: unexpected end of input", position),
@@ -151,18 +150,20 @@ public:
     }
 
 private:
-    static constexpr std::string_view kEllipsis = "…";
-
-    /// Returns true if the text is cut off by an ellipsis, and is valid up to its last word.
-    bool isShortened() const {
-        const std::size_t cut = m_text.rfind(kEllipsis);
-        if (m_parsed.value || cut == m_text.npos) {
-            return false;
+    /// Returns the offset of the ellipsis that cuts off text that is valid up to its last word.
+    std::optional<std::size_t> findCut() const {
+        const std::string_view content = m_text.substr(0, m_text.find_last_not_of(" \r\n") + 1);
+        for (const std::string_view line : {content, content.substr(0, content.rfind(" · "))}) {
+            // A preview ends with the first ellipsis, and a truncated Phrase with the second.
+            for (const std::string_view ellipsis : {"…", "..."}) {
+                const std::size_t cut = line.size() - ellipsis.size();
+                if (!m_parsed.value && line.ends_with(ellipsis) &&
+                    m_text.find(' ', m_parsed.offset) >= cut) {
+                    return cut;
+                }
+            }
         }
-        const std::string_view rest = m_text.substr(cut + kEllipsis.size());
-        const bool isAtEnd =
-            rest.find_first_not_of(" \r\n") == rest.npos || rest.starts_with(" · ");
-        return isAtEnd && m_text.find(' ', m_parsed.offset) >= cut;
+        return std::nullopt;
     }
 
     void unwrapCalls() {
@@ -377,7 +378,7 @@ base::Phrase describeResizedField(const PayloadSource& source) {
 }
 
 base::Result<PayloadSource> readPayloadSource(std::string text, const SourceOptions& options) {
-    const DecodedPayload sample = decodePayload(options.sample);
+    const DecodedPayload sample = decodePayload(options.sample, PayloadForm::Typed);
     PayloadSource source{options.syntax.value_or(Syntax::Text), text, options.typeByte};
     if (sample.isStructured()) {
         source.syntax = options.syntax.value_or(findPayloadCodec(sample.format)->syntax);

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/go_time.h"
+#include "engine/app_protocols/payload/json_document.h"
 #include "engine/base/redactor.h"
 
 namespace swimscope::app_protocols {
@@ -83,7 +84,7 @@ std::optional<FieldContent> decodeFieldContent(PayloadSource::Syntax syntax,
 
 std::optional<FieldContent> detectFieldContent(base::BytesView bytes, FieldEncoding encoding) {
     if (auto content = decodeFieldContent(PayloadSource::Syntax::Json, bytes)) {
-        return content;
+        return hasByteBeforeJson(bytes) ? std::nullopt : std::move(content);
     }
     if (bytes.size() < kMinGuessedFieldBytes || base::isPrintableUtf8(bytes) ||
         resemblesHash(bytes)) {

@@ -63,6 +63,9 @@ TEST(PayloadTree, CopiedTextAndPreviewsRestoreEveryType) {
         {"080112077b2261223a317d", R"(protobuf({"1":1,"2":bytes({"a":1})}))"},
         {"5b2265794a68496a6f786651225d", R"(json([unpaddedBase64({"a":1})]))"},
         {"5b22ff225d", R"(json([string(hex("ff"))]))"},
+        {"0a7b2261223a317d", R"(type(10,json({"a":1})))"},
+        {"91c4030a5b5d", R"(msgpack([bytes("\n[]")]))"},
+        {"686578282230302229", R"x(text("hex(\"00\")"))x"},
         {"0168656c6c6f", R"(type(1,text("hello")))"},
         {"7b2261223a20317d", R"({"a": 1})"}};
     for (const auto& [hex, text] : payloads) {
@@ -90,6 +93,7 @@ TEST(PayloadTree, RefusesTextThatCouldSendSomethingElse) {
         {"type(1,[1])", "names no format"},
         {"type(256,json([1]))", "line 1, column 6"},
         {R"({"a":"b… · msgpack)", "shortened"},
+        {R"({"a":"b... · msgpack)", "shortened"},
         {R"({"a":tr…)", "shortened"},
         {R"(msgpack(["****************"]))", "masked"},
         {R"(msgpack([bytes(gob({}))]))", "without the types"},
