@@ -52,6 +52,13 @@ struct GobType {
     std::vector<std::pair<std::string, GobTypeId>> fields{};
 };
 
+/// The type of a value of a stream or an interface.
+struct GobTypeUse {
+    GobTypeId id = 0;
+    /// The number of definitions that precede the first such value in the stream.
+    std::size_t definitionCount = 0;
+};
+
 /// What a stream defines.
 struct GobSchema {
     GobSchema() {
@@ -69,8 +76,8 @@ struct GobSchema {
     /// The encoded definitions with their IDs, in the order of the stream.
     std::vector<base::BytesView> definitions;
     /// The concrete types of interfaces by their registered names.
-    std::map<std::string, GobTypeId> registeredTypes;
-    std::vector<GobTypeId> valueTypes;
+    std::map<std::string, GobTypeUse> registeredTypes;
+    std::vector<GobTypeUse> valueTypes;
 };
 
 std::uint64_t reverseGobBytes(std::uint64_t bits) {
@@ -133,7 +140,7 @@ public:
         json::Value values{json::Type::Array};
         while (!m_rest.empty()) {
             const GobTypeId id = readTypeSequence(/*startsWithLength=*/true);
-            m_schema.valueTypes.push_back(id);
+            m_schema.valueTypes.push_back({id, m_schema.definitions.size()});
             values.add({}, readOuterValue(id, 0));
             check(m_rest.size() == m_messageEnd);
         }
@@ -352,7 +359,8 @@ private:
             return {};
         }
         const GobTypeId id = readTypeSequence(/*startsWithLength=*/false);
-        check(m_schema.registeredTypes.emplace(name, id).first->second == id);
+        const GobTypeUse use{id, m_schema.definitions.size()};
+        check(m_schema.registeredTypes.emplace(name, use).first->second.id == id);
         // This length serves only to skip the value.
         readUint();
         json::Value value{json::Type::Object};
@@ -455,6 +463,39 @@ class GobWriter {
 public:
     explicit GobWriter(const GobSchema& schema) : m_schema(schema) {}
 
+    base::Status writeStreamValue(base::Bytes& out, const GobTypeUse& type,
+                                  const json::Value& value) {
+        base::Bytes messages;
+        writeTypeSequence(messages, type);
+        base::Status status = writeOuterValue(messages, type.id, value, "gob");
+        appendMessages(out, messages);
+        return status;
+    }
+
+    /// Returns the value that has caused an error.
+    const json::Value* lastValue() const { return m_lastValue; }
+
+private:
+    /// Writes the missing definitions where Go does, so that an edit does not move them.
+    void writeTypeSequence(base::Bytes& out, const GobTypeUse& type) {
+        for (; m_writtenDefinitions < type.definitionCount; ++m_writtenDefinitions) {
+            const base::BytesView definition = m_schema.definitions[m_writtenDefinitions];
+            out.insert(out.end(), definition.begin(), definition.end());
+            m_messageEnds.push_back(out.size());
+        }
+        appendGobInt(out, type.id);
+    }
+
+    /// Splits `messages` at m_messageEnds, and appends each part with its length.
+    void appendMessages(base::Bytes& out, base::BytesView messages) {
+        std::size_t start = 0;
+        for (const std::size_t end : std::exchange(m_messageEnds, {})) {
+            appendGobBytes(out, messages.subspan(start, end - start));
+            start = end;
+        }
+        appendGobBytes(out, messages.subspan(start));
+    }
+
     base::Status writeOuterValue(base::Bytes& out, GobTypeId id, const json::Value& value,
                                  std::string_view field) {
         if (!m_schema.hasKind(id, GobKind::Struct)) {
@@ -463,10 +504,6 @@ public:
         return write(out, id, value, field);
     }
 
-    /// Returns the value that has caused an error.
-    const json::Value* lastValue() const { return m_lastValue; }
-
-private:
     base::Status write(base::Bytes& out, GobTypeId id, const json::Value& value,
                        std::string_view field) {
         m_lastValue = &value;
@@ -571,10 +608,12 @@ private:
             return makeValueError(field, base::phrase("a type that the sample contains"));
         }
         appendGobBytes(out, base::asBytes(type->first));
-        appendGobInt(out, type->second);
+        writeTypeSequence(out, type->second);
+        std::vector<std::size_t> outerEnds = std::exchange(m_messageEnds, {});
         base::Bytes content;
-        base::Status status = writeOuterValue(content, type->second, value.at("value"), field);
-        appendGobBytes(out, content);
+        base::Status status = writeOuterValue(content, type->second.id, value.at("value"), field);
+        appendMessages(out, content);
+        m_messageEnds = std::move(outerEnds);
         return status;
     }
 
@@ -612,17 +651,20 @@ private:
             if (!member || member.mapped()->type == json::Type::Null) {
                 continue;
             }
-            base::Bytes content;
-            if (base::Status status = write(content, id, *member.mapped(), name); !status) {
+            const std::size_t fieldStart = out.size();
+            appendGobUint(out, delta);
+            const std::size_t valueStart = out.size();
+            if (base::Status status = write(out, id, *member.mapped(), name); !status) {
                 return status;
             }
             // Go omits zero values, which keeps a pointer to such a field nil.
+            const base::BytesView content = base::BytesView(out).subspan(valueStart);
             const bool canBeOmitted = makeGobZero(m_schema.find(id)->kind).type != json::Type::Null;
             if (canBeOmitted && std::cmp_equal(std::ranges::count(content, 0), content.size())) {
-                continue;
+                out.resize(fieldStart);
+            } else {
+                delta = 0;
             }
-            appendGobUint(out, std::exchange(delta, 0));
-            out.insert(out.end(), content.begin(), content.end());
         }
         if (!remaining.empty()) {
             m_lastValue = remaining.begin()->second;
@@ -660,6 +702,10 @@ private:
 
     const GobSchema& m_schema;
     const json::Value* m_lastValue = nullptr;
+    std::size_t m_writtenDefinitions = 0;
+    /// Each definition ends a message. These are the offsets in the innermost value of a stream or
+    /// an interface.
+    std::vector<std::size_t> m_messageEnds;
 };
 
 }  // namespace
@@ -695,21 +741,14 @@ EncodedValue encodeGob(const json::Value& value, base::BytesView sample, Payload
                                       base::phrase("an array of length {0}", count)),
                 .invalid = &value};
     }
-    // Go's decoder also accepts the types of interfaces before the value that uses them.
     base::Bytes out;
-    for (const base::BytesView definition : schema.definitions) {
-        appendGobBytes(out, definition);
-    }
+    GobWriter writer(schema);
     for (std::size_t i = 0; i < count; ++i) {
-        base::Bytes message;
-        appendGobInt(message, schema.valueTypes[i]);
-        GobWriter writer(schema);
-        const base::Status status = writer.writeOuterValue(
-            message, schema.valueTypes[i], count > 1 ? value.children[i] : value, "gob");
+        const base::Status status = writer.writeStreamValue(out, schema.valueTypes[i],
+                                                            count > 1 ? value.children[i] : value);
         if (!status) {
             return {.error = status.error().phrase(), .invalid = writer.lastValue()};
         }
-        appendGobBytes(out, message);
     }
     return {std::move(out)};
 }

@@ -139,6 +139,23 @@ TEST(PayloadTree, EditsNestedGobWithTheTypesOfItsField) {
     EXPECT_EQ(base::toHex(edited), head + "02014200");
 }
 
+TEST(PayloadTree, AnEditOfGobLeavesTheDefinitionsOfInterfacesInPlace) {
+    // Go's encoding of E{Op: []any{Put{K: "blue", V: P{X: 1}}, P{X: 2}}, N: 3}.
+    const std::string payload(base::asText(parseTreeHex(
+        "1c7f030101014501ff8000010201024f7001ff820001014e01040000001cff810201010e5b5d696e74657266"
+        "616365207b7d01ff8200011000002aff800102086d61696e2e507574ff830301010350757401ff8400010201"
+        "014b010c0001015601100000003eff84230104626c756501066d61696e2e50ff85030101015001ff86000101"
+        "010158010400000007ff860301020000066d61696e2e50ff8603010400010600")));
+    std::string expected = payload;
+    expected.replace(expected.find("blue"), 4, "pink");
+    EXPECT_EQ(editTree(payload, "blue", "pink"), expected);
+
+    // The removed element contained the definition that the remaining one needs.
+    PayloadSource source = toJsonSource(base::asBytes(payload)).value();
+    source.text = R"({"Op":[{"type":"main.P","value":{"X":2}}],"N":3})";
+    EXPECT_EQ(showFields(encodePayload(source).bytes), source.text);
+}
+
 TEST(PayloadTree, ASampleSuppliesTheTypesOfTheOuterForm) {
     EXPECT_EQ(sendText(R"({"7":"0x0a000002"})", {.sample = parseTreeHex("018107c4040a000001")}),
               "018107c4040a000002");
