@@ -18,7 +18,9 @@ constexpr std::size_t kMaxIndentedDepth = 12;
 /// Replaces each byte that is not valid UTF-8 with `prefix` and an escape such as "\xff". The
 /// library rejects such bytes, and a replacement character would lose their value.
 std::string escapeInvalidBytes(std::string_view text, std::string_view prefix) {
-    std::string valid;
+    const auto isAscii = [](char c) { return static_cast<std::uint8_t>(c) < 0x80; };
+    std::string valid(text.begin(), std::ranges::find_if_not(text, isAscii));
+    text.remove_prefix(valid.size());
     while (!text.empty()) {
         const std::size_t length = base::utf8SequenceLength(base::asBytes(text));
         if (length == 0) {

@@ -159,6 +159,7 @@ public:
     }
 
     const GobSchema& schema() const { return m_schema; }
+    bool isBudgetExhausted() const { return m_budget == 0; }
 
 private:
     bool check(bool condition) {
@@ -715,7 +716,11 @@ std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
         return std::nullopt;
     }
     for (const OmittedFields omittedFields : {OmittedFields::AddZeros, OmittedFields::Skip}) {
-        std::optional<json::Value> value = GobReader(bytes, omittedFields, form).readStream();
+        GobReader reader(bytes, omittedFields, form);
+        std::optional<json::Value> value = reader.readStream();
+        if (!value && !reader.isBudgetExhausted()) {
+            break;
+        }
         // The reader does not count digits and escapes.
         if (value && json::write(*value).size() <= findDecodingBudget(bytes.size())) {
             return value;

@@ -130,10 +130,8 @@ base::Phrase formatBinary(base::BytesView bytes, std::size_t maxChars) {
     if (std::search_n(start.begin(), start.end(), kMinTextRun, true, isVisible) == start.end()) {
         return base::verbatim(formatHex(bytes, maxChars / 3));
     }
-    std::string ascii;
-    for (const std::uint8_t byte : start) {
-        ascii += isVisibleAscii(byte) ? static_cast<char>(byte) : '.';
-    }
+    std::string ascii(base::asText(start));
+    std::ranges::replace_if(ascii, [](std::uint8_t byte) { return !isVisibleAscii(byte); }, '.');
     const std::size_t hexBytes = bytes.size() <= maxChars / 4 ? bytes.size() : kLeadingHexBytes;
     return base::verbatim(formatHex(bytes, hexBytes) + " |" + ascii +
                           (start.size() < bytes.size() ? "…" : "|"));
@@ -266,6 +264,8 @@ base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
         decoded.value = makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes);
     } else if (decoded.format == Format::Text && decoded.typeByte) {
         decoded.value = json::makeString(base::asText(bytes.subspan(1)));
+    } else if (decoded.format == Format::Text) {
+        return formatLine(text, maxChars);
     } else if (!decoded.isStructured()) {
         return previewPayload(bytes, maxChars);
     }
