@@ -16,12 +16,21 @@ from support.peers import GoPeer, SerfAgent, wait_converged
 KEY = base64.b64encode(b"sixteen byte key").decode()
 
 
+def choose_seed():
+    seed = int(os.environ.get("SWIMSCOPE_SEED") or random.randrange(1, 1 << 30))
+    print(f"repeat with: SWIMSCOPE_SEED={seed}")
+    return seed
+
+
 def replace_member(text, key, value):
     """Puts the text `value` into a top-level member of a JSON object, and keeps the order and repetitions of keys."""
-    decoder, position = json.JSONDecoder(), 0
+    def decode_after(separator):
+        return json.JSONDecoder().raw_decode(text, len(text) - len(text[separator + 1:].lstrip()))
+
+    position = 0
     while True:
-        name, colon = decoder.raw_decode(text, position + 1)
-        _, position = decoder.raw_decode(text, colon + 1)
+        name, colon = decode_after(position)
+        _, position = decode_after(colon)
         if name == key:
             return text[:colon + 1] + value + text[position:]
 
@@ -92,8 +101,7 @@ class SendTest(Case):
     def check_edited_records(self, name, revision_key, raw_key):
         """Lets Go encode random records, edits two values of each, and lets Go decode the result."""
         peer = GoPeer("a", self.network.address())
-        first_seed = int(os.environ.get("SWIMSCOPE_SEED") or random.randrange(1, 1 << 30))
-        print(f"repeat with: SWIMSCOPE_SEED={first_seed}")
+        first_seed = choose_seed()
 
         def send(*arguments):
             done = self.run_program("send", peer.address, "--json", *arguments)
@@ -127,6 +135,17 @@ class SendTest(Case):
     @in_default_suite
     def test_go_decodes_every_other_value_of_edited_json(self):
         self.check_edited_records("json", "Revision", "Raw")
+
+    @in_default_suite
+    def test_go_decodes_the_shown_text_of_nested_records(self):
+        """See checkNotation in gopeer/notation.go."""
+        command = [built("SWIMSCOPE_GOPEER", "gopeer"), "-seed", str(choose_seed()),
+                   "-payload-host", built("SWIMSCOPE_PAYLOAD_HOST", "payload_host"),
+                   "-count", os.environ.get("SWIMSCOPE_RECORDS", "100")]
+        counts = json.loads(subprocess.check_output(command, timeout=10 * TIMEOUT))
+        self.record(str(counts))
+        self.assertNotIn(0, counts["edits"], "no leaf of this level was editable")
+        self.assertGreater(counts["equal"], 0, "no text was encoded without a sample")
 
     @in_default_suite
     def test_a_broadcast_joins_only_with_consent_and_then_leaves(self):

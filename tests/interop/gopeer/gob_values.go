@@ -29,10 +29,14 @@ type gobRecord struct {
 	Created  time.Time
 	Command  interface{}
 	Next     *gobRecord
+	Leaf     string
+	Body     []byte
 }
 
 func randomGobText(random *rand.Rand) string {
-	choices := []string{"", "payment-service-04", "节点", "\xff\x00", "\"\\\n", "NaN", "hex", "\u2028"}
+	choices := []string{"", "payment-service-04", "节点", "\xff\x00", "\"\\\n", "NaN", "hex", "\u2028",
+		"<a&b>", "😀", "\\xff", "…", "0x0a", "7", "bytes(\"a\")", "a · msgpack", "{\"a\":1}",
+		"U0VUIGNvbG9yIGJsdWU=", "U0VUIGNvbG9yIGJsdWU", "2027-01-04T09:30:00Z"}
 	return choices[random.Intn(len(choices))]
 }
 
@@ -67,7 +71,7 @@ func randomGobRecord(random *rand.Rand, depth int) *gobRecord {
 		Command:  randomGobInterface(random, 3),
 	}
 	if random.Intn(2) == 0 {
-		record.Created = time.Unix(random.Int63n(2e9), random.Int63n(1e9)).UTC()
+		record.Created = randomTime(random)
 		record.Labels, record.Shards = map[string]string{}, map[int32][]string{}
 		for i := random.Intn(3); i > 0; i-- {
 			record.Labels[randomGobText(random)] = randomGobText(random)
@@ -85,18 +89,22 @@ func init() {
 	gob.Register(gobItem{})
 	gob.Register(map[string]float64{})
 	recordFormats["gob"] = recordFormat{
-		encode: func(random *rand.Rand) ([]byte, error) {
+		encode: func(random *rand.Rand, content recordContent) ([]byte, error) {
+			record := randomGobRecord(random, content.depth)
+			record.Leaf, record.Body = content.leaf, content.body
 			var out bytes.Buffer
-			err := gob.NewEncoder(&out).Encode(randomGobRecord(random, 5))
+			err := gob.NewEncoder(&out).Encode(record)
 			return out.Bytes(), err
 		},
-		decode: func(data []byte, applyEdit bool) (interface{}, error) {
+		decode: func(data []byte, applyEdit bool) (string, []byte, error) {
 			var record gobRecord
 			err := gob.NewDecoder(bytes.NewReader(data)).Decode(&record)
 			if applyEdit {
 				record.Revision, record.Raw = editedRevision, []byte(editedRaw)
 			}
-			return record, err
+			body := record.Body
+			record.Body = nil
+			return formatValue(record), body, err
 		},
 	}
 }

@@ -280,7 +280,13 @@ func main() {
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
 	format := flag.String("format", "", "print a random record in this format, or check the argument against it")
 	seed := flag.Int64("seed", 0, "seed of that record")
+	host := flag.String("payload-host", "", "check this payload_host with nested records, from -seed on")
+	count := flag.Int64("count", 1, "number of those records")
 	flag.Parse()
+	if *host != "" {
+		checkNotation(*host, *seed, *count)
+		return
+	}
 	if *format != "" {
 		checkRecord(*format, *seed, flag.Arg(0))
 		return

@@ -29,22 +29,24 @@ const recordSchema = `name: "record.proto" syntax: "proto3" message_type { name:
 	field { name: "labels" number: 11 type_name: "LabelsEntry" label: LABEL_REPEATED }
 	field { name: "next" number: 12 type_name: "Record" }
 	field { name: "blob" number: 13 type: TYPE_BYTES }
+	field { name: "leaf" number: 14 type: TYPE_STRING }
+	field { name: "body" number: 15 type: TYPE_BYTES }
 	nested_type { name: "LabelsEntry" options { map_entry: true }
 		field { name: "key" number: 1 type: TYPE_STRING }
 		field { name: "value" number: 2 type: TYPE_BYTES } } }`
 
-func newProtobufRecord() *dynamicpb.Message {
+func parseRecordSchema() protoreflect.MessageDescriptor {
 	var schema descriptorpb.FileDescriptorProto
 	mustSucceed(prototext.Unmarshal([]byte(recordSchema), &schema))
 	file, err := protodesc.NewFile(&schema, nil)
 	mustSucceed(err)
-	return dynamicpb.NewMessage(file.Messages().Get(0))
+	return file.Messages().Get(0)
 }
 
 func randomProtobufText(random *rand.Rand, depth int) string {
-	noise := make([]byte, random.Intn(6))
-	random.Read(noise)
-	floats := []float64{1.5, math.MaxFloat64, 5e-324, random.NormFloat64()}
+	noise := randomBytes(random)
+	floats := []float64{1, 1.5, math.MaxFloat64, 5e-324, math.Copysign(0, -1), math.NaN(),
+		random.NormFloat64()}
 	text := fmt.Sprintf(`revision: 7 blob: "x" signed: %d zigzag: %d count: %d hash: %d price: %g ratio: %g
 		text: "节点\n" raw: [%+q, %+q] packed: [%d, -1] labels { key: "a" value: %+q } labels { key: "b" }`,
 		-random.Int63(), int64(random.Uint64()), random.Uint64()>>random.Intn(65), random.Uint64(),
@@ -57,23 +59,29 @@ func randomProtobufText(random *rand.Rand, depth int) string {
 }
 
 func init() {
+	schema := parseRecordSchema()
+	bodyField := schema.Fields().ByName("body")
 	deterministic := proto.MarshalOptions{Deterministic: true}
 	recordFormats["protobuf"] = recordFormat{
-		encode: func(random *rand.Rand) ([]byte, error) {
-			record := newProtobufRecord()
-			mustSucceed(prototext.Unmarshal([]byte(randomProtobufText(random, 3)), record))
+		encode: func(random *rand.Rand, content recordContent) ([]byte, error) {
+			record := dynamicpb.NewMessage(schema)
+			mustSucceed(prototext.Unmarshal([]byte(randomProtobufText(random, content.depth)), record))
+			record.Set(schema.Fields().ByName("leaf"), protoreflect.ValueOfString(content.leaf))
+			record.Set(bodyField, protoreflect.ValueOfBytes(content.body))
 			return deterministic.Marshal(record)
 		},
-		decode: func(data []byte, applyEdit bool) (interface{}, error) {
-			record := newProtobufRecord()
-			mustSucceed(proto.Unmarshal(data, record))
+		decode: func(data []byte, applyEdit bool) (string, []byte, error) {
+			record := dynamicpb.NewMessage(schema)
+			err := proto.Unmarshal(data, record)
 			if applyEdit {
 				revision := record.Descriptor().Fields().ByNumber(1)
 				record.Set(revision, protoreflect.ValueOfInt64(editedRevision))
 				blob := record.Descriptor().Fields().ByNumber(13)
 				record.Set(blob, protoreflect.ValueOfBytes([]byte(editedRaw)))
 			}
-			return prototext.Format(record), nil
+			body := record.Get(bodyField).Bytes()
+			record.Clear(bodyField)
+			return prototext.Format(record), body, err
 		},
 	}
 }

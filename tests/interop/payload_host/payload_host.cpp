@@ -1,0 +1,66 @@
+// Shows and encodes payloads for gopeer/notation.go until the input ends. Each input line is
+// "show|encode copy|preview|editor :PAYLOAD :TEXT", with both arguments in hex. `encode` takes the
+// payload as its sample. Each output line is "ok HEX" or "error REASON".
+#include <iostream>
+#include <string>
+
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_source.h"
+
+using namespace swimscope;
+
+namespace {
+
+constexpr std::size_t kUnlimitedChars = 1'000'000;
+
+app_protocols::PayloadSource openEditor(base::BytesView payload) {
+    return app_protocols::indentSource(app_protocols::toReadableSource(payload));
+}
+
+std::string show(const std::string& view, base::BytesView payload) {
+    if (view == "editor") {
+        return openEditor(payload).text;
+    }
+    if (view == "preview") {
+        return app_protocols::previewPayloadTree(payload, kUnlimitedChars).english();
+    }
+    return app_protocols::toSelfContainedText(payload);
+}
+
+std::string encode(const app_protocols::PayloadSource& source) {
+    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    return encoded.error.empty() ? "ok " + base::toHex(encoded.bytes)
+                                 : "error " + encoded.error.english();
+}
+
+std::string encodeText(const std::string& view, const base::Bytes& sample, std::string text) {
+    if (view == "editor") {
+        app_protocols::PayloadSource source = openEditor(sample);
+        source.text = std::move(text);
+        return encode(source);
+    }
+    const auto source = app_protocols::readPayloadSource(std::move(text), {.sample = sample});
+    return source ? encode(*source) : "error " + source.error();
+}
+
+}  // namespace
+
+int main() {
+    std::string command;
+    std::string view;
+    std::string payloadHex;
+    std::string textHex;
+    while (std::cin >> command >> view >> payloadHex >> textHex) {
+        base::Bytes payload;
+        base::Bytes text;
+        if (!base::fromHex(payloadHex, payload) || !base::fromHex(textHex, text)) {
+            return 2;
+        }
+        if (command == "show") {
+            std::cout << "ok " << base::toHex(base::asBytes(show(view, payload))) << std::endl;
+        } else {
+            std::cout << encodeText(view, payload, std::string(base::asText(text))) << std::endl;
+        }
+    }
+    return 0;
+}
