@@ -1,7 +1,7 @@
 # With SWIMSCOPE_FUZZ and Clang, the targets are libFuzzer programs. In every build, fuzz_replay
 # runs their seed inputs as ordinary tests.
 set(fuzz_targets packet stream node poller fetch_response file recording remote capture pcap
-  http_response)
+  http_response payload)
 set(packet_needs swimscope_wire)
 set(stream_needs swimscope_wire)
 set(node_needs swimscope_swim)
@@ -13,6 +13,7 @@ set(remote_needs fuzz_front_ends)
 set(capture_needs fuzz_front_ends)
 set(pcap_needs fuzz_front_ends)
 set(http_response_needs swimscope_session)
+set(payload_needs swimscope_app_protocols)
 
 add_library(fuzz_front_ends STATIC front_ends.cpp)
 target_link_libraries(fuzz_front_ends PUBLIC swimscope_cli)

@@ -1,0 +1,120 @@
+#include <algorithm>
+#include <string>
+
+#include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_source.h"
+#include "engine/app_protocols/payload/payload_tree.h"
+#include "tests/fuzz/fuzz_security.h"
+#include "tests/fuzz/fuzz_target.h"
+
+/// Treats each input as a received payload, and as typed text. In the second case, the bytes after
+/// the first zero are the sample.
+namespace swimscope::fuzz {
+namespace {
+
+using app_protocols::EncodedPayload;
+using app_protocols::PayloadSource;
+
+EncodedPayload encodeSource(const PayloadSource& source) {
+    EncodedPayload encoded = app_protocols::encodePayload(source);
+    require(encoded.errorOffset.value_or(0) <= source.text.size());
+    touch(encoded.error.english());
+    touch(encoded.warning.english());
+    if (encoded.error.empty()) {
+        require(app_protocols::encodePayload(app_protocols::indentSource(source)).bytes ==
+                encoded.bytes);
+    }
+    return encoded;
+}
+
+/// Returns nullopt if the text is refused.
+std::optional<base::Bytes> encodeTypedText(std::string_view text,
+                                           const app_protocols::SourceOptions& options) {
+    const auto source = app_protocols::readPayloadSource(std::string(text), options);
+    if (!source) {
+        return std::nullopt;
+    }
+    EncodedPayload encoded = encodeSource(*source);
+    return encoded.error.empty() ? std::optional(std::move(encoded.bytes)) : std::nullopt;
+}
+
+void showPayload(base::BytesView bytes) {
+    const app_protocols::DecodedPayload outer = app_protocols::decodePayload(bytes);
+    if (outer.isStructured()) {
+        require(json::parse(json::write(outer.value), /*maxDepth=*/2048).has_value());
+    }
+    require(json::write(app_protocols::decodePayloadTree(bytes).value).size() <=
+            app_protocols::findDecodingBudget(bytes.size()));
+    require(app_protocols::previewPayloadTree(bytes, 80).english().find('\n') == std::string::npos);
+}
+
+void copyAndSendPayload(const base::Bytes& bytes) {
+    const std::string text = app_protocols::toSelfContainedText(bytes);
+    // Neither a message with gossip keys nor text that appears to be masked can be sent.
+    if (text.empty() || app_protocols::containsKeyMask(text)) {
+        return;
+    }
+    require(encodeTypedText(text, {.sample = bytes}) == bytes);
+    const std::string indented = app_protocols::toSelfContainedText(bytes, json::Layout::Indented);
+    require(encodeTypedText(indented, {.sample = bytes}) == bytes);
+
+    const std::optional<base::Bytes> sent = encodeTypedText(text, {});
+    if (!sent) {
+        require(text.find("gob(") != std::string::npos);
+        return;
+    }
+    // A shorter encoding of the same values can change which formats are guessed.
+    if (sent->size() == bytes.size()) {
+        require(app_protocols::toSelfContainedText(*sent) == text);
+    }
+    require(encodeTypedText(text, {.sample = *sent}) == sent);
+}
+
+/// Changes the editor's text at places and with characters that the end of the payload selects.
+void editPayload(const base::Bytes& bytes) {
+    constexpr std::string_view kInsertions[] = {"\"", "\\", "\\x", ")",  "bytes(\"", "base64(\"\")",
+                                                ",",  ":",  "]",   "\n", "1",        "msgpack("};
+    constexpr std::size_t kMaxEdits = 8;
+    PayloadSource source = app_protocols::toReadableSource(bytes);
+    require(encodeSource(source).bytes == bytes);
+    for (const auto& reading :
+         app_protocols::listPayloadReadings(bytes, source, source.text.size() / 2)) {
+        require(encodeSource(reading.source).bytes == bytes);
+    }
+    source = app_protocols::indentSource(std::move(source));
+    for (const std::uint8_t byte : base::BytesView(bytes).last(std::min(bytes.size(), kMaxEdits))) {
+        PayloadSource edited = source;
+        edited.text.replace(source.text.size() * byte / 256, byte % 3,
+                            kInsertions[byte % std::size(kInsertions)]);
+        if (encodeSource(edited).error.empty()) {
+            source = std::move(edited);
+        }
+    }
+}
+
+void typePayload(std::string_view input) {
+    using Syntax = PayloadSource::Syntax;
+    const std::string_view text = input.substr(0, input.find('\0'));
+    const base::Bytes sample = base::toBytes(input.substr(std::min(text.size() + 1, input.size())));
+    constexpr std::optional<Syntax> kSyntaxes[] = {std::nullopt, Syntax::Json, Syntax::Msgpack,
+                                                   Syntax::Protobuf};
+    for (const std::optional<Syntax> syntax : kSyntaxes) {
+        if (const auto bytes = encodeTypedText(text, {.syntax = syntax, .sample = sample})) {
+            copyAndSendPayload(*bytes);
+        }
+    }
+}
+
+}  // namespace
+}  // namespace swimscope::fuzz
+
+SWIMSCOPE_FUZZ_TARGET(payload) {
+    using namespace swimscope;
+    const base::Bytes bytes(data, data + size);
+    fuzz::showPayload(bytes);
+    fuzz::copyAndSendPayload(bytes);
+    fuzz::editPayload(bytes);
+    fuzz::typePayload(base::asText(bytes));
+    return 0;
+}
