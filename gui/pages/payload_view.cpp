@@ -6,6 +6,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScreen>
 #include <QScrollBar>
 #include <QSyntaxHighlighter>
 #include <QTextBlock>
@@ -25,7 +26,8 @@ namespace {
 
 /// Laying out more text would block the GUI noticeably.
 constexpr qsizetype kMaxShownChars = 100'000;
-constexpr int kMaxCompactPayloadLines = 12;
+/// The compact layout shows this many lines even if its parent must then scroll.
+constexpr int kMinCompactPayloadLines = 12;
 constexpr int kCompactPayloadMargin = 8;
 
 /// The time to wrap a line grows with the square of its length.
@@ -137,7 +139,7 @@ void PayloadView::useCompactLayout() {
     QFont font = fontForRole(FontRole::Mono);
     font.setPointSizeF(fontForRole(FontRole::Tiny).pointSizeF());
     m_editor->setFont(font);
-    m_editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_editor->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_editor->document()->setDocumentMargin(kCompactPayloadMargin);
     connect(m_editor, &QPlainTextEdit::textChanged, this, &PayloadView::fitHeightToText);
@@ -149,16 +151,19 @@ void PayloadView::useCompactLayout() {
 
 void PayloadView::fitHeightToText() {
     const QTextDocument& text = *m_editor->document();
-    const int limit = kMaxCompactPayloadLines * m_editor->fontMetrics().lineSpacing();
+    const int limit = m_editor->screen()->size().height();
     // The last block includes the bottom margin.
     double height = text.documentMargin() + 2;
     for (QTextBlock block = text.begin(); block.isValid() && height <= limit;
          block = block.next()) {
         height += text.documentLayout()->blockBoundingRect(block).height();
     }
-    m_editor->setVerticalScrollBarPolicy(height > limit ? Qt::ScrollBarAsNeeded
-                                                        : Qt::ScrollBarAlwaysOff);
-    m_editor->setFixedHeight(std::min(qCeil(height), limit));
+    const int needed = qCeil(height);
+    m_editor->setMinimumHeight(
+        std::min(needed, kMinCompactPayloadLines * m_editor->fontMetrics().lineSpacing()));
+    m_editor->setMaximumHeight(needed);
+    m_editor->setVerticalScrollBarPolicy(needed > m_editor->height() ? Qt::ScrollBarAsNeeded
+                                                                     : Qt::ScrollBarAlwaysOff);
 }
 
 void PayloadView::fitHexToWidth() {

@@ -22,7 +22,7 @@ public:
     /// widgets.
     PayloadView(QWidget* parent, QPushButton* action, const QString& prefix = {});
 
-    /// Makes the controls small, and the editor as high as its text, up to a limit.
+    /// Makes the controls small, and lets the editor grow to the height of its text.
     void useCompactLayout();
     QWidget* toolBar() const { return m_toolBar; }
     QPlainTextEdit* editor() const { return m_editor; }

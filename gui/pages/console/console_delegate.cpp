@@ -17,6 +17,8 @@ namespace {
 constexpr int kConsoleDetailsWidth = 800;
 /// Enough for most names, so that a new row rarely moves the columns.
 constexpr int kMinConsoleNodeWidth = 145;
+/// A longer name is elided, so that it does not take the width of the payload.
+constexpr int kMaxConsoleNodeWidth = 200;
 constexpr int kConsoleGlyphSize = 12;
 constexpr int kConsoleGlyphWidth = 22;
 /// Aligns the times with the title of the pane.
@@ -161,8 +163,9 @@ QSize ConsoleDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& 
     const TextRun run = makeRun(index);
     const QSize size = textCellSize(run.text, run.font);
     if (index.column() == ConsoleRow::Node) {
-        return size.expandedTo({scaled(kMinConsoleNodeWidth), 0}) +
-               QSize(scaled(kConsoleGlyphWidth), 0);
+        const int width =
+            std::clamp(size.width(), scaled(kMinConsoleNodeWidth), scaled(kMaxConsoleNodeWidth));
+        return {width + scaled(kConsoleGlyphWidth), size.height()};
     }
     return size + QSize(kConsoleIndent, 0);
 }

@@ -59,21 +59,23 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
     m_traceLink->setText(tr("Trace later messages…"));
     m_traceLink->hide();
     connect(m_traceLink, &QPushButton::clicked, this, &MessageInspector::offerCaptureCommand);
-    makeColumnLayout(body,
-                     {m_title,
-                      m_origin,
-                      Spacing{6},
-                      makeButtons(),
-                      Spacing{10},
-                      makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}),
-                      m_payload->editor(),
-                      m_details,
-                      Spacing{12},
-                      m_delivery,
-                      Spacing{6},
-                      {m_traceLink, 0, Qt::AlignLeft},
-                      Stretch{}},
-                     {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
+    QBoxLayout* column =
+        makeColumnLayout(body,
+                         {m_title,
+                          m_origin,
+                          Spacing{6},
+                          makeButtons(),
+                          Spacing{10},
+                          makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}),
+                          {m_payload->editor(), 1},
+                          m_details,
+                          Spacing{12},
+                          m_delivery,
+                          Spacing{6},
+                          {m_traceLink, 0, Qt::AlignLeft}},
+                         {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
+    // Without a stretch factor, the gap gets only the height that the payload does not need.
+    column->addStretch(0);
     m_scroll = makeScrollArea(this, QStringLiteral("messageScroll"), body);
     m_scroll->setAccessibleName(accessibleName());
     enableKeyboardScrolling(*m_scroll);

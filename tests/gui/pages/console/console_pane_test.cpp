@@ -94,6 +94,27 @@ private Q_SLOTS:
         QTRY_VERIFY(findText("Confirmed by 2 of 5"));
     }
 
+    void aLongNameLeavesTheWidthToThePayload() {
+        m_view->resize(1100, 600);
+        const std::string payload(50, 'x');
+        m_model->apply(EventBuilder()
+                           .message("micro-vm-ce5dd967-fc8f-4a9c-ae86-46d7e2dfcc97", payload)
+                           .take());
+        QTRY_VERIFY(findText(QString::fromStdString(payload)));
+        QTRY_VERIFY(table().columnWidth(ConsoleRow::Node) < table().width() / 3);
+    }
+
+    void theInspectedPayloadUsesTheFreeHeight() {
+        m_model->apply(
+            EventBuilder().message("db-1", QByteArray("a\n").repeated(20).toStdString()).take());
+        table().selectRow(0);
+        auto& payload = *m_view->findChild<QPlainTextEdit*>("inspectorPayload");
+        m_view->inspector().setGeometry(0, 0, 320, 590);
+        m_view->inspector().show();
+        QTRY_VERIFY(payload.height() > 20 * payload.fontMetrics().height());
+        QTRY_VERIFY(!payload.verticalScrollBar()->isVisible());
+    }
+
     void followsTheSpreadOfTheSelectedMessage() {
         swimscope::events::MessageRecord spread{
             .id = 1,
