@@ -258,9 +258,11 @@ std::string messageText(const events::MessageRecord& message, base::WallTime tim
 }
 
 std::string messageUpdateText(const events::MessageRecord& message, base::WallTime time) {
-    return formatLogLine(time, "copies",
-                         "ID " + std::to_string(message.id) + ": " +
-                             printable(events::formatMessageResult(message).english()));
+    const std::string result = printable(events::formatMessageResult(message).english());
+    if (result.empty()) {
+        return {};
+    }
+    return formatLogLine(time, "copies", "ID " + std::to_string(message.id) + ": " + result);
 }
 
 }  // namespace swimscope::cli

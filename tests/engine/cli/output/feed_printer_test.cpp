@@ -191,6 +191,15 @@ TEST_F(FeedPrinterTest, AnUpdateOfAMessageHasItsIdAndCopies) {
     EXPECT_EQ(update.at("copyCount"), 200);
 }
 
+TEST_F(FeedPrinterTest, AnUpdateWithoutAResultPrintsNoLine) {
+    addMessage({.id = 42,
+                .isUpdate = true,
+                .payload = base::toBytes("a"),
+                .copyCount = 1,
+                .senderCount = 1});
+    EXPECT_EQ(print(), "");
+}
+
 TEST_F(FeedPrinterTest, TheRecipientsOfASendAreShortAndStartWithFailures) {
     events::MessageRecord message{.direction = events::MessageDirection::Outgoing,
                                   .isPending = true,
