@@ -71,6 +71,8 @@ constexpr CliWording kCliWordings[] = {
     {"names no format. Select the format", "names no format. Add --format", kConsole},
     {"select the text format", "add --format text"},
     {"select the text format", "add --format text", kConsole},
+    {"Send a user event instead.", "Send a user event instead (event NAME [PAYLOAD]).", kConsole},
+    {"Send a user event instead.", "Send a user event with --event NAME instead."},
     {"without the types of a received message",
      "without the types of a received message. Set --sample to the hex of such a message."},
     {"without the types of a received message",

@@ -206,7 +206,7 @@ base::Result<swim::Broadcast> SerfProtocol::wrapBroadcast(base::BytesView, std::
                                                           base::WallTime) {
     return base::Error{
         base::phrase("Cannot send: {0} agents parse every message as a Serf message. Send a user "
-                     "event instead (event NAME [PAYLOAD]).",
+                     "event instead.",
                      std::string_view("Serf"))};
 }
 

@@ -13,11 +13,10 @@
 #include "engine/cli/output/poll_report.h"
 #include "engine/cli/terminal/approval_prompt.h"
 #include "engine/cli/terminal/join_prompt.h"
-#include "engine/diagnosis/product/recipient.h"
+#include "engine/events/prepared_message.h"
 #include "engine/options/shared_options.h"
 #include "engine/platform/file.h"
 #include "engine/products/products.h"
-#include "engine/session/gossip_check.h"
 #include "engine/session/settings/settings.h"
 #include "engine/wire/limits.h"
 
@@ -62,7 +61,6 @@ private:
     void handle(const events::FeedRecord& record);
     void handleSession(const events::SessionUpdate& update);
     void handleResult(const events::CommandResult& result);
-    diagnosis::Recipient findClusterRecipient() const;
     base::Status checkGossipedMessage() const;
     void join();
     void awaitJoin();
@@ -83,7 +81,7 @@ private:
     std::unique_ptr<session::Session> m_session;
     session::SendCommand m_message;
     std::string m_seed;
-    swim::PayloadLimits m_limits;
+    events::PayloadLimitsByKind m_limits;
     std::optional<swim::CommandId> m_fetchId;
     base::Phrase m_fetchError;
     poller::MemberViewRef m_view;
@@ -138,7 +136,7 @@ void SendProgram::handleSession(const events::SessionUpdate& update) {
     using Part = events::SessionUpdate::Part;
     if (update.changed == Part::Start && !m_fetchId && !update.started->seeds.empty()) {
         m_seed = update.started->seeds.front();
-        m_limits = update.started->payloadLimits.raw;
+        m_limits = update.started->payloadLimits;
         m_fetchId = m_session->submit(poller::FetchMembers{m_seed});
     } else if (update.changed == Part::End) {
         abandon(update.endReason->english(), kExitUnreachable);
@@ -186,43 +184,28 @@ void SendProgram::handleResult(const events::CommandResult& result) {
     }
 }
 
-diagnosis::Recipient SendProgram::findClusterRecipient() const {
-    return {&products::all().findProduct(products::all().detectState(*m_view))};
-}
-
 base::Status SendProgram::checkGossipedMessage() const {
-    const session::GossipCheck gossip(*m_view, m_options.settings.name, m_limits);
-    if (m_options.event) {
-        return gossip.check(session::UserEventCommand{*m_options.event, m_message.payload});
+    const diagnosis::Product& cluster =
+        products::all().findProduct(products::all().detectState(*m_view));
+    std::vector<diagnosis::Recipient> peers;
+    for (const poller::ViewRow& row : m_view->rows) {
+        if (row.name() != m_options.settings.name && row.state != wire::NodeState::Left) {
+            peers.push_back(
+                diagnosis::findRecipient(products::all(), cluster, row.name(),
+                                         products::all().describeMember(row.identity->meta())));
+        }
     }
-    return gossip.check(
-        session::BroadcastCommand{m_message.payload, m_message.contentType, m_message.envelope});
+    const events::MessageRequest request{
+        .delivery = m_options.event ? events::Delivery::UserEvent : events::Delivery::Broadcast,
+        .payload = m_message.payload,
+        .recipients = {peers.begin(), peers.end()},
+        .envelope = m_options.envelope.value_or(diagnosis::prefersEnvelope(peers)),
+        .eventName = m_options.event.value_or("")};
+    return events::prepareMessage(request, {&cluster, m_limits, m_options.settings.name}).status;
 }
 
 void SendProgram::join() {
     // A join has lasting effects, so a message that the cluster cannot accept must not cause one.
-    const diagnosis::Recipient cluster = findClusterRecipient();
-    if (const base::Status status = cluster.checkWritable(); !status) {
-        abandon(status.error(), EXIT_FAILURE);
-        return;
-    }
-    if (m_options.event && !cluster.product->traits().usesSerfProtocol()) {
-        abandon("Cannot send: user events require a Serf or Consul cluster.", EXIT_FAILURE);
-        return;
-    }
-    if (m_options.isBroadcast) {
-        if (!cluster.acceptsAnyPayload()) {
-            abandon("Cannot broadcast to " + std::string(cluster.product->traits().name) +
-                        ". Send a user event with --event NAME.",
-                    EXIT_FAILURE);
-            return;
-        }
-        if (const base::Status status = cluster.checkMessage(m_message.payload, m_message.envelope);
-            !status) {
-            abandon(status.error(), EXIT_FAILURE);
-            return;
-        }
-    }
     if (const base::Status status = checkGossipedMessage(); !status) {
         abandon(status.error(), EXIT_FAILURE);
         return;

@@ -45,7 +45,7 @@ base::Status Recipient::checkMessage(base::BytesView payload, bool envelope) con
     }
     return base::Error{
         base::phrase("Cannot send: {0} agents parse every message as a Serf message. Send a "
-                     "user event instead (event NAME [PAYLOAD]).",
+                     "user event instead.",
                      name)};
 }
 

@@ -5,7 +5,6 @@
 #include <type_traits>
 #include <utility>
 
-#include "engine/app_protocols/envelope/outgoing.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/base/format.h"
 #include "engine/base/key_fingerprint.h"
@@ -82,6 +81,15 @@ poller::MemberViewRef findNearestView(const diagnosis::ClusterStatus& status,
         return views.front();
     }
     return status.matrix.observers().empty() ? nullptr : status.matrix.view(0);
+}
+
+events::MessageRequest toMessageRequest(const SendCommand& send,
+                                        std::set<diagnosis::Recipient> recipients) {
+    return {.delivery = send.reliable ? events::Delivery::Reliable : events::Delivery::BestEffort,
+            .payload = send.payload,
+            .recipients = std::move(recipients),
+            .envelope = send.envelope,
+            .contentType = send.contentType};
 }
 
 }  // namespace
@@ -257,21 +265,21 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     const diagnosis::Recipient recipient =
         diagnosis::findRecipient(products::all(), detectProduct(*view), send.node,
                                  member ? *member->role() : app_protocols::MemberRole());
-    poller::SendMessage message{send.node, {}, send.payload, send.reliable};
-    if (send.envelope) {
-        base::Random random(m_environment.drawSeed());
-        message.payload = app_protocols::encode(
-            app_protocols::makeEnvelope(random, m_settings.get().name, send.payload,
-                                        send.contentType, m_environment.clocksAt(m_now).wall));
+    app_protocols::AppOptions options;
+    options.nodeName = m_settings.get().name;
+    options.seed = send.envelope ? m_environment.drawSeed() : 0;
+    const auto protocol = app_protocols::makePlainProtocol(options);
+    events::PreparedMessage prepared = events::prepareMessage(
+        toMessageRequest(send, {recipient}),
+        {.cluster = &detectProduct(*view),
+         .limits = findNonMemberPayloadLimits(m_settings.get()),
+         .localName = options.nodeName,
+         .isMember = false},
+        events::MessageEncoder{.protocol = *protocol, .now = m_environment.clocksAt(m_now).wall});
+    if (!prepared.status) {
+        return prepared.status.failure();
     }
-    const swim::PayloadLimits limits = findNonMemberPayloadLimits(m_settings.get()).raw;
-    for (const base::Status& status :
-         {recipient.checkNonMemberMessage(), recipient.checkMessage(send.payload, send.envelope),
-          limits.check(message.payload.size(), send.reliable)}) {
-        if (!status) {
-            return base::Error{status.error()};
-        }
-    }
+    poller::SendMessage message{send.node, {}, std::move(prepared.encoded.bytes), send.reliable};
     if (view->tcpOnly) {
         return base::Error{base::phrase(
             "Cannot send: this cluster has its own TCP transport, which Swimscope can only poll.")};
@@ -291,6 +299,14 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     return message;
 }
 
+events::PreparedMessage CommandRunner::prepareMemberMessage(const events::MessageRequest& request) {
+    const bool needsSeed = request.delivery == events::Delivery::UserEvent;
+    return events::prepareMessage(
+        request, {&findClusterApplication(), localNode().payloadLimits(), m_settings.get().name},
+        events::MessageEncoder{app(), needsSeed ? m_environment.drawSeed() : 0,
+                               m_environment.clocksAt(m_now).wall});
+}
+
 void CommandRunner::operator()(const SendCommand& send) {
     if (!m_modes.isAdmitted()) {
         auto message = prepareNonMemberMessage(send);
@@ -302,57 +318,36 @@ void CommandRunner::operator()(const SendCommand& send) {
         m_monitor.submit(m_id, *std::move(message));
         return;
     }
-    for (const diagnosis::Recipient& recipient : findRecipients(send.node)) {
-        if (auto status = recipient.checkMessage(send.payload, send.envelope); !status) {
-            reply(false, status.error());
-            return;
-        }
-    }
-    const auto wallClock = m_environment.clocksAt(m_now).wall;
-    auto bytes =
-        send.envelope ? app().wrapMessage(send.payload, send.contentType, wallClock) : send.payload;
-    if (!bytes) {
-        reply(false, bytes.error());
+    events::PreparedMessage prepared =
+        prepareMemberMessage(toMessageRequest(send, findRecipients(send.node)));
+    if (!prepared.status) {
+        reply(false, prepared.status.error());
         return;
     }
-    m_outbox.recipients().recordBytes(m_id, *bytes);
+    base::Bytes& bytes = prepared.encoded.bytes;
+    m_outbox.recipients().recordBytes(m_id, bytes);
     if (send.reliable) {
-        sendToNode(swim::SendReliable{send.node, *std::move(bytes)});
+        sendToNode(swim::SendReliable{send.node, std::move(bytes)});
     } else {
-        sendToNode(swim::SendBestEffort{send.node, *std::move(bytes)});
+        sendToNode(swim::SendBestEffort{send.node, std::move(bytes)});
     }
 }
 
 void CommandRunner::operator()(const BroadcastCommand& broadcast) {
-    const std::set<diagnosis::Recipient> known = findRecipients();
-    std::vector<diagnosis::Recipient> recipients(known.begin(), known.end());
-    const bool hasRelay = std::ranges::any_of(recipients, [](const diagnosis::Recipient& each) {
-        return each.isSwimscope && !each.product->traits().usesSerfProtocol();
-    });
-    // The payload must be valid for the application (such as Serf) of every recipient. The
-    // broadcast stays queued and may also reach a node that joins later. Assume that such a node
-    // runs the application that the cluster's push/pull state indicates. That assumed recipient is
-    // checked last, because the error for a known node is more precise.
-    recipients.push_back({&findClusterApplication()});
-    for (const diagnosis::Recipient& recipient : recipients) {
-        if (auto status = recipient.checkMessage(broadcast.payload, *broadcast.envelope); !status) {
-            reply(false, status.error());
-            return;
-        }
+    events::PreparedMessage prepared =
+        prepareMemberMessage({.delivery = events::Delivery::Broadcast,
+                              .payload = broadcast.payload,
+                              .recipients = findRecipients(),
+                              .envelope = *broadcast.envelope,
+                              .contentType = broadcast.contentType});
+    if (!prepared.status) {
+        reply(false, prepared.status.error());
+        return;
     }
     if (broadcast.wasSeen) {
         m_outbox.recipients().markAsSeen(broadcast.payload);
     }
-    if (!*broadcast.envelope) {
-        sendBroadcast(events::Delivery::Broadcast, swim::Broadcast{broadcast.payload});
-        return;
-    }
-    auto wrapped = app().wrapBroadcast(broadcast.payload, broadcast.contentType,
-                                       m_environment.clocksAt(m_now).wall);
-    if (wrapped && !hasRelay) {
-        wrapped->relayedBy = swim::Broadcast::RelayedBy::None;
-    }
-    sendBroadcast(events::Delivery::Broadcast, std::move(wrapped));
+    sendBroadcast(events::Delivery::Broadcast, std::move(prepared.encoded));
 }
 
 void CommandRunner::operator()(const UserEventCommand& event) {
@@ -363,25 +358,22 @@ void CommandRunner::operator()(const UserEventCommand& event) {
         reply(false, base::phrase("Cannot send: no other node is known."));
         return;
     }
-    app_protocols::UserEvent encoded{event.name, event.payload};
-    for (const diagnosis::Recipient& recipient : recipients) {
-        if (auto status = recipient.checkUserEvent(); !status) {
-            reply(false, status.error());
-            return;
-        }
-        if (!encoded.envelope && !event.name.empty()) {
-            recipient.product->wrapEvent(encoded, m_environment.drawSeed());
-        }
+    events::PreparedMessage prepared =
+        prepareMemberMessage({.delivery = events::Delivery::UserEvent,
+                              .payload = event.payload,
+                              .recipients = recipients,
+                              .eventName = event.name,
+                              .coalesce = event.coalesce});
+    if (!prepared.status) {
+        reply(false, prepared.status.error());
+        return;
     }
-    auto wrapped = app().wrapEvent(encoded.name, encoded.payload, event.coalesce);
-    if (wrapped) {
-        m_outbox.userEvents().recordSent(event.name, event.payload);
+    m_outbox.userEvents().recordSent(event.name, event.payload);
+    if (const auto& envelope = prepared.event.envelope) {
+        reportProgress(
+            base::phrase("Encoded as a {0} event with ID {1}", envelope->product, envelope->id));
     }
-    if (wrapped && encoded.envelope) {
-        reportProgress(base::phrase("Encoded as a {0} event with ID {1}", encoded.envelope->product,
-                                    encoded.envelope->id));
-    }
-    sendBroadcast(events::Delivery::UserEvent, std::move(wrapped));
+    sendBroadcast(events::Delivery::UserEvent, std::move(prepared.encoded));
 }
 
 void CommandRunner::operator()(const QueryCommand& command) {
@@ -390,24 +382,24 @@ void CommandRunner::operator()(const QueryCommand& command) {
                                   "between this host and the cluster."));
         return;
     }
-    if (const base::Status status = localNode().sendQuery(m_now, m_id, command.query); !status) {
+    base::Status status =
+        prepareMemberMessage({.delivery = events::Delivery::Query, .query = command.query}).status;
+    if (status) {
+        status = localNode().sendQuery(m_now, m_id, command.query);
+    }
+    if (!status) {
         reply(false, status.error());
     }
 }
 
-void CommandRunner::sendBroadcast(events::Delivery delivery,
-                                  base::Result<swim::Broadcast> broadcast) {
-    if (!broadcast) {
-        reply(false, broadcast.error());
-        return;
-    }
+void CommandRunner::sendBroadcast(events::Delivery delivery, swim::Broadcast broadcast) {
     m_outbox.recipients().trackGossip(
-        describeGossipedMessage(node(), m_id, delivery, broadcast->bytes));
+        describeGossipedMessage(node(), m_id, delivery, broadcast.bytes));
     if (m_modes.supervisor()->isUdpBlocked()) {
-        sendBroadcastOverTcp(*broadcast, node().members());
+        sendBroadcastOverTcp(broadcast, node().members());
         return;
     }
-    sendToNode(*std::move(broadcast));
+    sendToNode(std::move(broadcast));
 }
 
 void CommandRunner::reportProgress(base::Phrase text) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "engine/diagnosis/product/recipient.h"
+#include "engine/events/prepared_message.h"
 #include "engine/session/command.h"
 #include "engine/session/live/join/key_change.h"
 #include "engine/session/live/local_node_sampler.h"
@@ -61,7 +62,9 @@ private:
     base::Status checkWritable(const SessionCommand& command);
     /// Returns the poller's command for a message that is sent without membership.
     base::Result<poller::SendMessage> prepareNonMemberMessage(const SendCommand& send);
-    void sendBroadcast(events::Delivery delivery, base::Result<swim::Broadcast> broadcast);
+    /// Checks and encodes a message of the local node.
+    events::PreparedMessage prepareMemberMessage(const events::MessageRequest& request);
+    void sendBroadcast(events::Delivery delivery, swim::Broadcast broadcast);
     /// Sends a broadcast to one member over TCP when UDP is blocked, relying on that member to
     /// gossip it further. memberlist itself does not relay user messages, so this fails unless the
     /// application on every member relays this kind of broadcast.

@@ -287,7 +287,7 @@ void NodeActions::editMetadata() {
     }
     m_metadataCommand = 0;
     m_dialog = new MetadataDialog(base::toBytes(local->meta()),
-                                  status.rawPayloadLimits().broadcastIsUserEvent, &m_window);
+                                  status.sendContext().usesSerfProtocol(), &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &MetadataDialog::applyRequested, this, &NodeActions::applyMetadata);
     m_dialog->open();

@@ -57,7 +57,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     // update the recipients again when it changes.
     connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
         const SessionStatus& status = m_bridge.status();
-        const std::pair now(status.rawPayloadLimits().broadcastIsUserEvent,
+        const std::pair now(status.sendContext().usesSerfProtocol(),
                             static_cast<int>(status.connectionState().kind));
         if (last != now) {
             last = now;
@@ -84,7 +84,7 @@ void SendController::refresh() {
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
     ConsolePane& console = m_widgets.pages->messages();
-    console.setPayloadLimits(status.rawPayloadLimits(), status.envelopePayloadLimits());
+    console.setSendContext(status.sendContext());
     console.setSendLocks(lock, findLock(events::Delivery::Broadcast));
 }
 

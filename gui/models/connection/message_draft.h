@@ -4,9 +4,8 @@
 #include <QHash>
 #include <optional>
 
-#include "engine/diagnosis/product/recipient.h"
+#include "engine/events/prepared_message.h"
 #include "gui/models/common/node_name.h"
-#include "gui/models/connection/message_size_limits.h"
 #include "gui/models/connection/outgoing_message.h"
 
 namespace swimscope::gui {
@@ -15,7 +14,7 @@ namespace swimscope::gui {
 /// Application::Unknown.
 using NodeApplicationMap = QHash<NodeName, diagnosis::Recipient>;
 
-/// A message that the user is composing, with the rules that decide whether it can be sent.
+/// A message that the user is composing.
 struct MessageDraft {
     Q_DECLARE_TR_FUNCTIONS(MessageDraft)
 
@@ -27,24 +26,19 @@ public:
     OutgoingMessage message;
     /// Why the payload could not be read from the editor.
     std::optional<QString> payloadError;
-    MessageSizeLimits limits;
+    events::SendContext context;
     NodeApplicationMap applications;
 
-    /// Returns the user event as it will be sent, which may be in the envelope of a product.
-    app_protocols::UserEvent encodedEvent() const;
-    bool isTooLong() const { return encodedSize() > sizeLimit(); }
+    /// Returns the answer that the engine would give for the message.
+    events::PreparedMessage prepare() const;
+    /// Returns true if prepare() fails with `code`.
+    bool failsWith(base::ErrorCode code) const;
     /// Returns why the message cannot be sent, or an empty string if it can.
     QString error() const;
-    /// Returns why a recipient would discard or misread the message, or an empty string.
-    QString recipientError() const;
+    /// Returns why the message may not arrive although it can be sent, or an empty string.
+    QString warning() const;
     /// Returns the size together with the limit that applies, as in "12 of 1,300 B".
     QString sizeText() const;
-
-private:
-    /// These return the encoded size and the limit of the delivery mode, in bytes.
-    int encodedSize() const;
-    int sizeLimit() const;
-    QString tooLongError() const;
 };
 
 }  // namespace swimscope::gui

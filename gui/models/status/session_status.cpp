@@ -11,12 +11,6 @@ namespace swimscope::gui {
 
 namespace {
 
-MessageSizeLimits toMessageSizeLimits(const swim::PayloadLimits& limits,
-                                      const diagnosis::Product& product) {
-    return {static_cast<int>(limits.reliable), static_cast<int>(limits.bestEffort),
-            static_cast<int>(limits.broadcast), product.traits().usesSerfProtocol()};
-}
-
 /// Returns the application that the local node runs, or would run after a join.
 const diagnosis::Product& findSendingProduct(const SessionStatus& status) {
     if (status.isObserving()) {
@@ -110,12 +104,11 @@ QString SessionStatus::nonMemberSendReason() const {
     return m_hasReachedCluster ? QString() : tr("No node has responded yet.");
 }
 
-MessageSizeLimits SessionStatus::rawPayloadLimits() const {
-    return toMessageSizeLimits(m_payloadLimits.raw, findSendingProduct(*this));
-}
-
-MessageSizeLimits SessionStatus::envelopePayloadLimits() const {
-    return toMessageSizeLimits(m_payloadLimits.envelope, findSendingProduct(*this));
+events::SendContext SessionStatus::sendContext() const {
+    return {.cluster = &findSendingProduct(*this),
+            .limits = m_payloadLimits,
+            .localName = nodeName() ? nodeName()->wireBytes() : std::string(),
+            .isMember = isMember()};
 }
 
 QString SessionStatus::formatCaptureCommand(const std::set<std::uint16_t>& ports) const {

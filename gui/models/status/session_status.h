@@ -8,9 +8,9 @@
 #include "engine/diagnosis/product/product.h"
 #include "engine/diagnosis/status/pool_summary.h"
 #include "engine/events/feed.h"
+#include "engine/events/prepared_message.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
-#include "gui/models/connection/message_size_limits.h"
 #include "gui/models/status/remote_status.h"
 #include "gui/models/status/session_clock.h"
 #include "gui/models/status/session_metrics.h"
@@ -74,10 +74,7 @@ public:
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
     /// recent connection.
     bool isDemo() const { return m_settings.isDemo(); }
-    /// Payload size limits for an outgoing message, without and with the envelope (Swimscope's
-    /// optional message wrapper).
-    MessageSizeLimits rawPayloadLimits() const;
-    MessageSizeLimits envelopePayloadLimits() const;
+    events::SendContext sendContext() const;
     const RemoteStatus& remote() const { return m_remote; }
     bool awaitsApproval() const {
         return m_phase == Phase::Starting && !m_remote.isConnected() &&

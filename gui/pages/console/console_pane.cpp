@@ -209,9 +209,8 @@ void ConsolePane::setSendLocks(const std::optional<SendLock>& direct,
     m_composer->setLocks(direct, gossip);
 }
 
-void ConsolePane::setPayloadLimits(const MessageSizeLimits& raw,
-                                   const MessageSizeLimits& envelope) {
-    m_composer->setPayloadLimits(raw, envelope);
+void ConsolePane::setSendContext(const events::SendContext& context) {
+    m_composer->setSendContext(context);
 }
 
 void ConsolePane::setCaptureCommand(const QString& command) {

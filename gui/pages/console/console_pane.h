@@ -42,8 +42,7 @@ public:
     void clearDraft();
     /// See MessageComposer::setLocks().
     void setSendLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
-    /// See MessageComposer::setPayloadLimits().
-    void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
+    void setSendContext(const events::SendContext& context);
     /// See MessageInspector::setCaptureCommand().
     void setCaptureCommand(const QString& command);
 

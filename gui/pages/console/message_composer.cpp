@@ -313,14 +313,12 @@ void MessageComposer::setLocks(const std::optional<SendLock>& direct,
     }
 }
 
-void MessageComposer::setPayloadLimits(const MessageSizeLimits& raw,
-                                       const MessageSizeLimits& envelope) {
-    if (raw == m_rawLimits && envelope == m_envelopeLimits) {
+void MessageComposer::setSendContext(const events::SendContext& context) {
+    if (context == m_context) {
         return;
     }
-    const bool isOtherApplication = raw.broadcastIsUserEvent != m_rawLimits.broadcastIsUserEvent;
-    m_rawLimits = raw;
-    m_envelopeLimits = envelope;
+    const bool isOtherApplication = context.usesSerfProtocol() != m_context.usesSerfProtocol();
+    m_context = context;
     selectOfferedDelivery(isOtherApplication);
     Q_EMIT conditionsChanged();
 }
@@ -334,7 +332,7 @@ events::Delivery MessageComposer::delivery() const {
 }
 
 void MessageComposer::setDelivery(events::Delivery method) {
-    if (method == events::Delivery::Broadcast && m_rawLimits.broadcastIsUserEvent) {
+    if (method == events::Delivery::Broadcast && m_context.usesSerfProtocol()) {
         method = events::Delivery::UserEvent;
     }
     if (const int index = m_delivery->findData(static_cast<int>(method)); index >= 0) {
@@ -344,7 +342,7 @@ void MessageComposer::setDelivery(events::Delivery method) {
 
 QList<events::Delivery> MessageComposer::offeredDeliveries() const {
     using events::Delivery;
-    if (!m_rawLimits.broadcastIsUserEvent) {
+    if (!m_context.usesSerfProtocol()) {
         return {Delivery::Reliable, Delivery::BestEffort, Delivery::Broadcast};
     }
     const auto acceptsEvents = [](const diagnosis::Recipient& peer) {
@@ -391,7 +389,7 @@ void MessageComposer::selectOfferedDelivery(bool isReset) {
 }
 
 MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
-    return {message, {}, message.envelope ? m_envelopeLimits : m_rawLimits, m_applications};
+    return {message, {}, m_context, m_applications};
 }
 
 MessageDraft MessageComposer::draft() const {
@@ -538,15 +536,19 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     const bool hasInput = hasDraftInput(current);
     // A draft that is only empty or locked is not an error of the user.
     const bool isRejected = !isLocked && !error.isEmpty();
-    const bool isInputError = isRejected && (hasInput || !current.recipientError().isEmpty());
+    const bool isInputError =
+        isRejected && (hasInput || current.failsWith(base::ErrorCode::Rejected));
     const bool showsError = isLocked || isInputError;
-    const QString resized = m_editor->describeResizedField();
-    const bool hasNote = showsError || isExpanded() || !resized.isEmpty();
+    QString warning = m_editor->describeResizedField();
+    if (warning.isEmpty()) {
+        warning = current.warning();
+    }
+    const bool hasNote = showsError || isExpanded() || !warning.isEmpty();
     m_noteRow->setVisible(!m_form->isHidden() && hasNote);
     if (showsError) {
         m_note->setText(error);
-    } else if (!resized.isEmpty()) {
-        m_note->setText(resized);
+    } else if (!warning.isEmpty()) {
+        m_note->setText(warning);
     } else if (m_editor->isGuess()) {
         m_note->setText(tr("The format is a guess. Right-click to decode it in another way."));
     } else if (method == events::Delivery::Broadcast && current.message.envelope) {
@@ -560,12 +562,12 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     } else {
         m_note->setText(describeDelivery(method));
     }
-    const char* tone = !showsError && !resized.isEmpty() ? "warning" : "secondary";
+    const char* tone = !showsError && !warning.isEmpty() ? "warning" : "secondary";
     setStyleProperty(*m_note, "tone", QLatin1String(isInputError ? "error" : tone));
     m_size->setText(current.sizeText());
     m_size->setVisible(hasInput && !current.payloadError);
-    setStyleProperty(*m_size, "tone",
-                     QLatin1String(isInputError && current.isTooLong() ? "error" : "secondary"));
+    const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);
+    setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
 }
 
 QString MessageComposer::deliveryName(events::Delivery method) {

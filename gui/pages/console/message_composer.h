@@ -64,9 +64,7 @@ public:
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     bool isLockedPermanently() const { return m_directLock && m_directLock->isPermanent; }
-    /// Sets the payload size limits without and with the envelope (Swimscope's optional message
-    /// wrapper).
-    void setPayloadLimits(const MessageSizeLimits& raw, const MessageSizeLimits& envelope);
+    void setSendContext(const events::SendContext& context);
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
     /// Like validationError(), for a message other than the draft.
@@ -154,8 +152,7 @@ private:
     QPushButton* m_unlock;
     QPushButton* m_send;
 
-    MessageSizeLimits m_rawLimits;
-    MessageSizeLimits m_envelopeLimits;
+    events::SendContext m_context;
     NodeApplicationMap m_applications;
     std::optional<SendLock> m_directLock;
     std::optional<SendLock> m_gossipLock;

@@ -58,7 +58,7 @@ QString SerfFields::describe(const MessageDraft& draft) {
     if (draft.message.delivery == events::Delivery::Query) {
         return tr("Each recipient sends an ack and the output of its handler for this query");
     }
-    if (const auto envelope = draft.encodedEvent().envelope) {
+    if (const auto envelope = draft.prepare().event.envelope) {
         return tr("The event will be sent in %1's format")
             .arg(QString::fromStdString(envelope->product));
     }

@@ -160,11 +160,12 @@ private Q_SLOTS:
         QCOMPARE(m_bridge->start(serf), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), 2);
-        const MessageSizeLimits limits = m_bridge->status().envelopePayloadLimits();
-        QVERIFY(limits.broadcastIsUserEvent);
-        QVERIFY(m_bridge->status().rawPayloadLimits().bestEffort > limits.bestEffort);
+        const swimscope::events::SendContext context = m_bridge->status().sendContext();
+        const auto& limits = context.limits.envelope;
+        QVERIFY(context.usesSerfProtocol());
+        QVERIFY(context.limits.raw.bestEffort > limits.bestEffort);
         m_bridge->send({.nodes = {peer()},
-                        .payload = QByteArray(limits.bestEffort, 'x'),
+                        .payload = QByteArray(static_cast<qsizetype>(limits.bestEffort), 'x'),
                         .delivery = swimscope::events::Delivery::BestEffort,
                         .envelope = true});
         m_cluster->advance();

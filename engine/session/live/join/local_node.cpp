@@ -45,11 +45,6 @@ base::Endpoint findPollAddress(const base::Endpoint& advertised, const base::End
     return {bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip, bound.port};
 }
 
-events::PayloadLimitsByKind findPayloadLimits(const app_protocols::AppNode& node) {
-    const swim::PayloadLimits limits = node.node().payloadLimits();
-    return {limits, node.protocol().payloadLimit(limits, "application/octet-stream")};
-}
-
 base::Phrase formatQueryResult(const app_protocols::QueryFinished& query) {
     const std::size_t acknowledged = query.responses + query.ackOnly.size();
     const std::size_t total = acknowledged + query.noReply.size();
@@ -158,7 +153,7 @@ void LocalNode::stop(base::Instant now) {
 events::SessionStarted LocalNode::describe() const {
     const LiveSettings& settings = m_config.settings;
     return {m_setup.name,   node().options().advertise, std::string(m_node->protocol().name()),
-            settings.label, !settings.keys.empty(),     findPayloadLimits(*m_node)};
+            settings.label, !settings.keys.empty(),     payloadLimits()};
 }
 
 void LocalNode::announceMetadata(base::Instant now, swim::CommandId id, bool overTcp) {
@@ -226,6 +221,11 @@ void LocalNode::submit(base::Instant now, swim::CommandId id, swim::Command comm
     }
     m_node->submitCommand(now, id, std::move(command));
     m_transport->flush();
+}
+
+events::PayloadLimitsByKind LocalNode::payloadLimits() const {
+    const swim::PayloadLimits limits = m_node->node().payloadLimits();
+    return {limits, m_node->protocol().payloadLimit(limits, "application/octet-stream")};
 }
 
 base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
@@ -441,9 +441,9 @@ base::Duration LocalNode::prepareNextTick(base::Instant now) {
 }
 
 events::NodeMetrics LocalNode::collectMetrics() const {
-    return {node().counters(),         0, m_transport->droppedPackets(),
-            node().countByState(),     0, node().security().encryptionEnabled(),
-            findPayloadLimits(*m_node)};
+    return {node().counters(),     0, m_transport->droppedPackets(),
+            node().countByState(), 0, node().security().encryptionEnabled(),
+            payloadLimits()};
 }
 
 void LocalNode::warn(const std::optional<base::Phrase>& warning) {

@@ -83,6 +83,7 @@ public:
     events::SessionStarted describe() const;
     const swim::Node& node() const { return m_node->node(); }
     app_protocols::AppProtocol& protocol() { return m_node->protocol(); }
+    events::PayloadLimitsByKind payloadLimits() const;
     base::Endpoint boundAddress() const { return m_transport->localEndpoint(); }
     bool isFlushed() const { return m_transport->isIdle(); }
     events::NodeMetrics collectMetrics() const;

@@ -101,7 +101,7 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
     const swim::CommandResult result =
         session.execute(SendCommand{"agent", base::toBytes("hello")});
     EXPECT_FALSE(result.ok);
-    EXPECT_NE(result.text.find("event NAME"), std::string::npos) << result.text;
+    EXPECT_NE(result.text.find("Send a user event"), std::string::npos) << result.text;
     for (const bool envelope : {false, true}) {
         const base::Bytes hello = base::toBytes("hello");
         EXPECT_FALSE(

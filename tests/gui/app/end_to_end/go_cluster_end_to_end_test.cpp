@@ -10,6 +10,7 @@
 
 #include "gui/models/logs/console_model.h"
 #include "gui/models/status/findings_model.h"
+#include "gui/pages/console/message_composer.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
@@ -29,6 +30,15 @@ class GoClusterEndToEndTest : public QObject {
 
     bool hasPeerPrinted(const QByteArray& text) {
         return (m_peerOutput += m_peer.readAll()).contains(text);
+    }
+    swimscope::events::MessageRef findLastMessage() const {
+        const ConsoleModel& console = m_fixture->bridge->console();
+        for (int row = console.rowCount() - 1; row >= 0; --row) {
+            if (const auto message = console.message(row)) {
+                return message;
+            }
+        }
+        return nullptr;
     }
     const NodeRecord& peerRecord() const { return *m_fixture->bridge->nodes().record("go"); }
 
@@ -81,6 +91,52 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kTimeoutMs);
             QTest::mouseClick(&send, Qt::LeftButton);
             QTRY_VERIFY_WITH_TIMEOUT(hasPeerPrinted('"' + typed.toHex() + '"'), kTimeoutMs);
+        }
+    }
+
+    void theEngineTheCliAndTheComposerRefuseTheSameMessages() {
+        using swimscope::events::Delivery;
+        const auto& composer = m_fixture->find<MessageComposer>("messageComposer");
+        const SessionStatus& status = m_fixture->bridge->status();
+        QTRY_VERIFY_WITH_TIMEOUT(status.isMember(), kTimeoutMs);
+        const auto oneByteAbove = [](std::size_t limit) {
+            return QByteArray(static_cast<qsizetype>(limit) + 1, 'x');
+        };
+        const swimscope::events::PayloadLimitsByKind limits = status.sendContext().limits;
+        const QList<std::pair<QStringList, OutgoingMessage>> cases{
+            {{"--broadcast"}, {{}, "", Delivery::Broadcast}},
+            {{"--broadcast"}, {{}, oneByteAbove(limits.raw.broadcast), Delivery::Broadcast}},
+            {{"--broadcast", "--envelope", "--name", "scope"},
+             {.payload = oneByteAbove(limits.envelope.broadcast),
+              .delivery = Delivery::Broadcast,
+              .envelope = true}},
+            {{"--event", "deploy"}, {.delivery = Delivery::UserEvent, .name = "deploy"}},
+            {{"--envelope"}, {.nodes = {"go"}, .envelope = true}},
+            {{"--udp"}, {{"go"}, oneByteAbove(limits.raw.datagram), Delivery::BestEffort}}};
+        for (const auto& [options, message] : cases) {
+            QTRY_VERIFY_WITH_TIMEOUT(composer.checkMessage({{"go"}, "x"}).isEmpty(), kTimeoutMs);
+            const QString answer = composer.checkMessage(message);
+            QVERIFY2(!answer.isEmpty(), qPrintable(options.join(' ')));
+
+            const auto readEngineAnswer = [this] {
+                const auto sent = findLastMessage();
+                if (!sent) {
+                    return QString();
+                }
+                const auto& error = sent->recipients.empty() || !sent->error.empty()
+                                        ? sent->error
+                                        : sent->recipients.front().reason;
+                return QString::fromStdString(error.english());
+            };
+            m_fixture->bridge->send(message);
+            QTRY_COMPARE_WITH_TIMEOUT(readEngineAnswer(), answer, kTimeoutMs);
+
+            QProcess cli;
+            cli.start(SWIMSCOPE_NODE, QStringList{"send", ownHost(1), "-", "--json"} + options);
+            cli.write(message.payload);
+            cli.closeWriteChannel();
+            QVERIFY(cli.waitForFinished(kTimeoutMs));
+            QCOMPARE(QString(cli.readAllStandardError()).simplified(), "swimscope-node: " + answer);
         }
     }
 

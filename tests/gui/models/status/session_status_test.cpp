@@ -44,15 +44,15 @@ private Q_SLOTS:
         started.payloadLimits.raw.bestEffort = 1000;
         EventBuilder events;
         status.apply(events.add(started).take());
-        QCOMPARE(status.rawPayloadLimits().bestEffort, 1000);
-        QVERIFY(status.rawPayloadLimits().broadcastIsUserEvent);
+        QCOMPARE(status.sendContext().limits.raw.bestEffort, 1000u);
+        QVERIFY(status.sendContext().usesSerfProtocol());
         events::ConnectionState observing;
         observing.mode = AccessMode::ObserveTcp;
         started = {};
         started.app = "auto";
         status.apply(events.add(observing).add(started).take());
-        QCOMPARE(status.rawPayloadLimits().bestEffort, 0);
-        QVERIFY(status.rawPayloadLimits().broadcastIsUserEvent);
+        QCOMPARE(status.sendContext().limits.raw.bestEffort, 0u);
+        QVERIFY(status.sendContext().usesSerfProtocol());
     }
 
     void observeSessionConnectsOnFirstResponse() {

@@ -49,11 +49,7 @@ class MessageComposerTest : public QObject {
     }
     QWidget& fields() { return *m_composer->findChild<QWidget*>("serfFields"); }
     QLineEdit& eventName() { return *m_composer->findChild<QLineEdit*>("eventName"); }
-    void useSerfLimits() {
-        MessageSizeLimits limits;
-        limits.broadcastIsUserEvent = true;
-        m_composer->setPayloadLimits(limits, limits);
-    }
+    void useSerfLimits() { m_composer->setSendContext({findProduct("serf")}); }
     /// Returns the delivery methods, with the selected one in brackets.
     QStringList offeredKinds() {
         QStringList kinds;
@@ -193,7 +189,8 @@ private Q_SLOTS:
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isHidden());
         m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("plain"), /*isSwimscope=*/true}}});
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isVisible());
-        m_composer->setPayloadLimits({100, 100, 100}, {60, 60, 60});
+        m_composer->setSendContext(
+            {.limits = {.raw = {.reliable = 100}, .envelope = {.reliable = 60}}});
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         editor().setPlainText(QString(100, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
@@ -307,11 +304,17 @@ private Q_SLOTS:
 
     void checksSizeAgainstPacketLimit() {
         delivery().setCurrentText("Best effort (UDP)");
+        m_composer->setSendContext(
+            {.limits = {.raw = {.bestEffort = 1300, .datagram = 2000, .reliable = 9000},
+                        .envelope = {}}});
         editor().setPlainText(QString(1300, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
         editor().setPlainText(QString(1301, 'x'));
-        QVERIFY(!m_composer->validationError().isEmpty());
+        QCOMPARE(m_composer->validationError(), QString());
+        QVERIFY(text("composerNote").contains("fragmented"));
         QVERIFY2(text("sizeMeter").contains("1,301 of 1,300 B"), qPrintable(text("sizeMeter")));
+        editor().setPlainText(QString(2001, 'x'));
+        QVERIFY(m_composer->validationError().contains("too large"));
         QCOMPARE(m_composer->findChild<QLabel*>("sizeMeter")->property("tone").toString(),
                  QStringLiteral("error"));
         delivery().setCurrentText("Reliable (TCP)");
@@ -568,7 +571,6 @@ private Q_SLOTS:
         editor().setPlainText("hello");
         selectBroadcast();
         lock("Observe mode is read-only.", SendLock::Remedy::Join);
-        m_composer->setPayloadLimits({0, 0, 0, false}, {0, 0, 0, false});
         QCOMPARE(editor().toPlainText(), QStringLiteral("hello"));
         QCOMPARE(text("sizeMeter"), QStringLiteral("5 B"));
         QCOMPARE(text("composerNote"), QStringLiteral("Observe mode is read-only."));

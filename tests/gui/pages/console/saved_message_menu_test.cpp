@@ -11,6 +11,7 @@
 #include <QtTest>
 
 #include "engine/base/redactor.h"
+#include "engine/products/products.h"
 #include "gui/pages/console/message_composer.h"
 #include "tests/gui/support/test_program.h"
 
@@ -65,7 +66,6 @@ private Q_SLOTS:
 
         MessageComposer later;
         later.setNodes({"db-1", "db-2"});
-        later.setPayloadLimits({.reliable = 1000, .broadcast = 1000}, {});
         const QSignalSpy sent(&later, &MessageComposer::sendRequested);
         auto& editor = *later.findChild<QPlainTextEdit*>("payloadText");
         findItem(later, "set/颜色")->trigger();
@@ -103,9 +103,7 @@ private Q_SLOTS:
         MessageComposer composer;
         QVERIFY(!findItem(composer, "deploy")->isEnabled() &&
                 findItem(composer, "flush")->isEnabled());
-        MessageSizeLimits serf;
-        serf.broadcastIsUserEvent = true;
-        composer.setPayloadLimits(serf, serf);
+        composer.setSendContext({&swimscope::products::all().find("serf")});
         QVERIFY(findItem(composer, "deploy")->isEnabled() &&
                 !findItem(composer, "flush")->isEnabled());
         QVERIFY(store().list().messages.first().message.coalesce);
