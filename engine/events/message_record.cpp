@@ -327,7 +327,7 @@ base::Phrase formatRecipientStatus(RecipientStatus status) {
 
 base::Phrase formatDeliveryEvidence(const MessageRecord& message, const RecipientResult& result) {
     if (!result.response.empty()) {
-        return base::phrase("Response: {0}", app_protocols::previewPayload(
+        return base::phrase("Response: {0}", app_protocols::previewPayloadTree(
                                                  result.response, kMaxResponsePreviewBytes));
     }
     base::Phrase kind = formatEvidenceKind(message, result.evidence);

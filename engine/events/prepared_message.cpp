@@ -148,6 +148,10 @@ PreparedMessage checkSerfQuery(const app_protocols::UserQuery& query, const Send
 
 }  // namespace
 
+const char* selectContentType(base::BytesView payload) {
+    return base::isPrintableUtf8(payload) ? "text/plain" : "application/octet-stream";
+}
+
 PreparedMessage prepareMessage(const MessageRequest& request, const SendContext& context,
                                const std::optional<MessageEncoder>& encoder) {
     if (request.delivery == Delivery::Query) {

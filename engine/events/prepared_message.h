@@ -64,6 +64,9 @@ struct PreparedMessage {
     swim::Broadcast encoded{};
 };
 
+/// Returns the content type for the envelope of `payload`.
+const char* selectContentType(base::BytesView payload);
+
 /// Checks that every recipient accepts `request` and that it fits, and then encodes it.
 ///
 /// The engine passes an encoder. The CLI and the composer omit it to get the engine's answer in

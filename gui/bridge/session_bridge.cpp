@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "engine/capture/packet_queue.h"
+#include "engine/events/prepared_message.h"
 #include "engine/session/host/peer_traffic.h"
 #include "engine/session/settings/settings.h"
 #include "gui/bridge/background_task.h"
@@ -82,10 +83,6 @@ QString refusalReason(const SessionStatus& status, const session::SessionCommand
     }
     return isAllowedDuringReplay(command) ? status.sourceBlockReason()
                                           : status.commandBlockReason();
-}
-
-const char* contentType(bool text) {
-    return text ? "text/plain" : "application/octet-stream";
 }
 
 }  // namespace
@@ -306,7 +303,7 @@ void SessionBridge::stop() {
 
 void SessionBridge::send(const OutgoingMessage& message) {
     const base::Bytes payload = base::toBytes(toBytesView(message.payload));
-    const char* type = contentType(message.isText);
+    const char* type = events::selectContentType(payload);
     if (message.delivery == events::Delivery::Query) {
         submit(session::QueryCommand{message.toQuery()});
     } else if (message.delivery == events::Delivery::UserEvent) {

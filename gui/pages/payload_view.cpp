@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "engine/app_protocols/payload/comparison.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -78,7 +79,7 @@ private:
     void highlightBlock(const QString& line) override {
         static const QRegularExpression key(QStringLiteral("^ +\"[^\"]*\"(?=: )"));
         static const QRegularExpression decodedField(
-            QStringLiteral("^ +(?:\"[^\"]*\": )?((?:[a-z0-9]+\\()+)"));
+            QStringLiteral("^(?: +(?:\"[^\"]*\": )?|(?=.*[{[]$))((?:\\w+\\((?:\\d+, ?)?)+)"));
         if (!m_base) {
             setFormat(0, static_cast<int>(key.match(line).capturedLength()), theme().link);
             const QRegularExpressionMatch call = decodedField.match(line);
@@ -281,13 +282,17 @@ void PayloadView::copyPayload() {
     QClipboard* clipboard = QGuiApplication::clipboard();
     if (m_base) {
         clipboard->setText(m_editor->toPlainText());
-    } else if (m_formats[Hex]->isChecked()) {
-        clipboard->setText(QString::fromLatin1(m_payload.toHex(' ')));
-    } else if (m_json && m_formats[Json]->isChecked()) {
-        clipboard->setText(m_json->outerText);
-    } else {
-        clipboard->setText(QString::fromUtf8(m_payload));
+        return;
     }
+    std::string text;
+    if (m_formats[Hex]->isChecked()) {
+        text = "hex(\"" + m_payload.toHex().toStdString() + "\")";
+    } else if (m_formats[Text]->isChecked() && isLiteralText(m_payload)) {
+        text = m_payload.toStdString();
+    } else {
+        text = app_protocols::toSelfContainedText(toBytesView(m_payload));
+    }
+    clipboard->setText(m_isShortened ? markAsShortened(text) : QString::fromStdString(text));
 }
 
 }  // namespace swimscope::gui

@@ -31,6 +31,8 @@ public:
     /// `productId` selects the decoder of a product's message.
     void setPayload(const QByteArray& payload, const QString& placeholder,
                     const std::optional<QByteArray>& base = {}, std::string_view productId = {});
+    /// Sets whether a part of the payload is missing. The copied text then cannot be sent.
+    void setShortened(bool isShortened) { m_isShortened = isShortened; }
     const QByteArray& payload() const { return m_payload; }
     /// Returns a name such as "msgpack", or an empty string if the format is not known.
     QString formatName() const { return m_json ? m_json->format : QString(); }
@@ -51,6 +53,7 @@ private:
     QPlainTextEdit* m_editor;
     int m_bytesPerLine = 8;
     QByteArray m_payload;
+    bool m_isShortened = false;
     std::string m_productId;
     std::optional<QByteArray> m_base;
     /// The differences from `m_base` by key. Unset unless both payloads are structured.

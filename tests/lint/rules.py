@@ -71,7 +71,7 @@ FRONT_END_TYPES = {
     "poller": ("CheckEndpoint CheckScope FetchMembers MemberView MemberViewRef PollCluster "
                "PollScope PollerCommand SampleGossip StopPolling UndecodedPart ViewRow").split(),
     "app_protocols": ("DecodedPayload EncodedPayload MemberRole PayloadDifferences PayloadFormat "
-                      "PayloadReading PayloadSource SerfQuery SerfStatus SerfType Tags UserEvent "
+                      "PayloadReading PayloadSource SourceOptions SerfQuery SerfStatus SerfType Tags UserEvent "
                       "UserQuery").split(),
 }
 PROTOCOL_TYPE = re.compile(rf"\b({'|'.join(FRONT_END_TYPES)})::([A-Z]\w*)")

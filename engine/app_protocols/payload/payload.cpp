@@ -89,7 +89,8 @@ std::string unescapeBytes(std::string_view text) {
             out += "\\u005c";
             text.remove_prefix(2);
         } else {
-            const std::size_t length = text.starts_with("\\\\") ? 2 : 1;
+            const std::size_t length =
+                text.starts_with("\\\\") ? 2 : std::min(text.find('\\', 1), text.size());
             out += text.substr(0, length);
             text.remove_prefix(length);
         }
@@ -124,10 +125,29 @@ std::string formatHex(base::BytesView bytes, std::size_t maxBytes) {
     return bytes.size() > maxBytes ? line + " …" : line;
 }
 
+bool containsTextRun(base::BytesView bytes) {
+    const auto isVisible = [](std::uint8_t byte, bool) { return isVisibleAscii(byte); };
+    return std::search_n(bytes.begin(), bytes.end(), kMinTextRun, true, isVisible) != bytes.end();
+}
+
+/// Returns more than `maxChars` bytes if `bytes` has them. The redactor cannot recognize a key in
+/// a preview of binary data, so it runs first.
+std::string maskPreviewedBytes(base::BytesView bytes, std::size_t maxChars) {
+    constexpr std::size_t kLongestKeyText = 64;
+    return base::maskKnownKeys(base::asText(bytes).substr(0, maxChars + kLongestKeyText));
+}
+
+base::Phrase formatBinaryCall(base::BytesView bytes, std::size_t maxChars) {
+    const json::Value call = containsTextRun(bytes)
+                                 ? makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes)
+                                 : json::makeCall(syntaxName(PayloadSource::Syntax::Hex),
+                                                  json::makeString(base::toHex(bytes)));
+    return formatLine(unescapeBytes(json::write(call)), maxChars);
+}
+
 base::Phrase formatBinary(base::BytesView bytes, std::size_t maxChars) {
     const base::BytesView start = bytes.first(std::min(bytes.size(), maxChars));
-    const auto isVisible = [](std::uint8_t byte, bool) { return isVisibleAscii(byte); };
-    if (std::search_n(start.begin(), start.end(), kMinTextRun, true, isVisible) == start.end()) {
+    if (!containsTextRun(start)) {
         return base::verbatim(formatHex(bytes, maxChars / 3));
     }
     std::string ascii(base::asText(start));
@@ -264,8 +284,15 @@ base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
         decoded.value = makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes);
     } else if (decoded.format == Format::Text && decoded.typeByte) {
         decoded.value = json::makeString(base::asText(bytes.subspan(1)));
-    } else if (decoded.format == Format::Text) {
+    } else if (decoded.format == Format::Text ||
+               (decoded.format == Format::Binary && base::isPrintableUtf8(bytes))) {
+        // Text that is too long to decode has the format Binary here.
         return formatLine(text, maxChars);
+    } else if (decoded.format == Format::Binary && !containsKeys(bytes)) {
+        const base::Phrase line =
+            formatBinaryCall(base::asBytes(maskPreviewedBytes(bytes, maxChars)), maxChars);
+        return decoded.isUntypedGob ? base::phrase("{0} · {1}", line, decoded.describeFormat())
+                                    : line;
     } else if (!decoded.isStructured()) {
         return previewPayload(bytes, maxChars);
     }
@@ -295,10 +322,8 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
     const DecodedPayload decoded =
         bytes.size() <= findPreviewedBytes(maxChars) ? decodePayload(bytes) : DecodedPayload();
     if (decoded.format == Format::Binary) {
-        // The redactor cannot recognize a key by its printable bytes alone, so it runs first.
-        constexpr std::size_t kLongestKeyText = 64;
-        const std::string_view start = base::asText(bytes).substr(0, maxChars + kLongestKeyText);
-        const base::Phrase line = formatBinary(base::asBytes(base::maskKnownKeys(start)), maxChars);
+        const base::Phrase line =
+            formatBinary(base::asBytes(maskPreviewedBytes(bytes, maxChars)), maxChars);
         return decoded.isUntypedGob ? base::phrase("{0} · {1}", line, decoded.describeFormat())
                                     : line;
     }

@@ -50,7 +50,7 @@ public:
                       [this](const std::string& error) { abandon(error, kExitUnreachable); }),
           m_joinPrompt(m_loop, stdio) {
         m_message.payload = std::move(payload);
-        m_message.contentType = options.encoding.contentType();
+        m_message.contentType = events::selectContentType(m_message.payload);
         m_message.envelope = options.envelope.value_or(false);
         m_message.reliable = !options.useUdp;
     }
@@ -403,7 +403,8 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
     };
     addEncodingOption("--format", "FORMAT",
                       "Encode the payload as text, hex, json, msgpack, protobuf or gob; write the "
-                      "last three as JSON (default: text)");
+                      "last three as Swimscope shows them (default: the format that the payload "
+                      "names, as in msgpack({...}), or else text)");
     addEncodingOption("--type-byte", "N",
                       "Put this byte, from 0 to 255, before the payload (default: none)");
     addEncodingOption("--sample", "HEX",
@@ -456,13 +457,12 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    base::Result<app_protocols::EncodedPayload> encoded =
-        options.encoding.encode(std::move(payload));
+    base::Result<base::Bytes> encoded = options.encoding.encode(std::move(payload));
     if (!encoded) {
         printError(stdio.errors, encoded.error().phrase().english());
         return options::kExitUsage;
     }
-    return SendProgram(options, std::move(encoded->bytes), stdio).run();
+    return SendProgram(options, *std::move(encoded), stdio).run();
 }
 
 }  // namespace swimscope::cli

@@ -93,9 +93,12 @@ std::string formatMessageContent(const events::MessageRecord& message, bool isCo
                        app_protocols::previewPayload(payload, limit)) {
         return printable(events::previewMessage(message, limit).english());
     }
-    // A preview would normalize the whitespace.
-    const std::string text =
-        "\"" + printable(base::truncateText(base::asText(payload), limit)) + "\"";
+    // A preview would normalize the whitespace. Text that resembles the notation is in a call.
+    const std::string content = app_protocols::toSelfContainedText(payload);
+    std::string text = printable(base::truncateText(content, limit));
+    if (content == base::asText(payload)) {
+        text = "\"" + text + "\"";
+    }
     return message.header->name.empty() ? text : printable(message.header->name) + ": " + text;
 }
 

@@ -11,6 +11,7 @@
 #include "engine/base/text_list.h"
 #include "engine/cli/terminal/console_tokenizer.h"
 #include "engine/cli/terminal/payload_options.h"
+#include "engine/events/prepared_message.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings/settings.h"
 
@@ -71,7 +72,10 @@ ParseResult finishWithPayload(ConsoleArguments& arguments, const PayloadOptions&
         if (!encoded) {
             return base::Error{encoded.error()};
         }
-        payload = std::move(encoded->bytes);
+        payload = *std::move(encoded);
+    }
+    if constexpr (requires { command.contentType; }) {
+        command.contentType = events::selectContentType(payload);
     }
     return toConsoleLine(std::move(command));
 }
@@ -132,7 +136,6 @@ ParseResult parseSend(ConsoleArguments& arguments) {
         return base::Error{base::phrase("Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT")};
     }
     send.node = arguments.takeNext();
-    send.contentType = options->contentType();
     return finishWithPayload(arguments, *options, send, send.payload);
 }
 
@@ -150,7 +153,6 @@ ParseResult parseBroadcast(ConsoleArguments& arguments) {
         return base::Error{
             base::phrase("Usage: broadcast [--envelope | --no-envelope] [ENCODING] TEXT")};
     }
-    broadcast.contentType = options->contentType();
     return finishWithPayload(arguments, *options, broadcast, broadcast.payload);
 }
 
@@ -385,7 +387,8 @@ const std::vector<CommandSpec>& commandSpecs() {
              "backslash. ENCODING, also for query, is any of --format F, --type-byte N and "
              "--sample "
              "HEX. F is text, hex, json, msgpack, protobuf or gob, and the last three are written "
-             "as JSON. --type-byte puts a byte before the payload, and --sample takes the format "
+             "as Swimscope shows them. A copied payload names its format, and needs no "
+             "--format. --type-byte puts a byte before the payload, and --sample takes the format "
              "and the types from a received payload."),
          parseSend, true},
         {"broadcast", "broadcast [--envelope | --no-envelope] [ENCODING] TEXT",

@@ -14,18 +14,11 @@ namespace swimscope::cli {
 struct PayloadOptions {
     /// Sets the option `name`, which must be one of kNames. Fails if `value` is invalid.
     base::Status set(std::string_view name, std::string_view value);
-    /// Fails with the reason and its position in `text`. Otherwise the result has no error.
-    base::Result<app_protocols::EncodedPayload> encode(std::string text) const;
-    /// Returns the content type for an envelope.
-    const char* contentType() const;
+    /// Fails with the reason and its position in `text`.
+    base::Result<base::Bytes> encode(std::string text) const;
 
     static constexpr std::string_view kNames[] = {"--format", "--sample", "--type-byte"};
-    /// Defaults to the format of `sample`, and otherwise to text.
-    std::optional<app_protocols::PayloadSource::Syntax> syntax{};
-    /// Defaults to that of `sample`.
-    std::optional<std::uint8_t> typeByte{};
-    /// A whole received payload.
-    base::Bytes sample{};
+    app_protocols::SourceOptions source{};
 };
 
 }  // namespace swimscope::cli

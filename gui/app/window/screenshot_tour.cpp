@@ -136,10 +136,8 @@ void ScreenshotTour::runScenario() {
         m_killedNode = NodeName(nodes.back().name);
     }
     m_bridge.send({{peer}, QByteArrayLiteral("{\"cmd\":\"flush\",\"cache\":\"sessions\"}")});
-    m_bridge.send({{peer},
-                   QByteArrayLiteral("\x01\x02\x2a\xff\x10"),
-                   events::Delivery::BestEffort,
-                   /*isText=*/false});
+    m_bridge.send(
+        {{peer}, QByteArrayLiteral("\x01\x02\x2a\xff\x10"), events::Delivery::BestEffort});
     m_bridge.ping(peer);
     m_bridge.send({{}, QByteArrayLiteral("deploy v42"), events::Delivery::Broadcast});
 }

@@ -9,7 +9,6 @@ OutgoingMessage OutgoingMessage::fromRecord(const events::MessageRecord& record)
     return {.nodes = toNodeNames(record.addressees),
             .payload = toByteArray(*record.payload),
             .delivery = isResponse ? events::Delivery::Query : record.delivery,
-            .isText = base::isPrintableUtf8(*record.payload),
             .name = QString::fromStdString(record.header->name),
             .coalesce = record.header->coalesce,
             .envelope = record.header->hasEnvelope,

@@ -19,8 +19,6 @@ struct OutgoingMessage {
     NodeNames nodes{};
     QByteArray payload{};
     events::Delivery delivery = events::Delivery::Reliable;
-    /// True if the payload is text rather than binary data.
-    bool isText = true;
     /// Name of the Serf user event or query.
     QString name{};
     /// Serf's coalesce flag. If several events with this flag and the same name arrive in quick

@@ -10,6 +10,7 @@
 
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/base/redactor.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"
@@ -57,7 +58,6 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
     }
     OutgoingMessage message{.payload = *payload,
                             .delivery = *delivery,
-                            .isText = base::isPrintableUtf8(toBytesView(*payload)),
                             .name = object["serfName"].toString(),
                             .coalesce = object["coalesce"].toBool()};
     if (const int seconds = object["timeoutSeconds"].toInt(); seconds > 0) {
@@ -73,8 +73,6 @@ QString SavedMessages::defaultDirectory() {
 }
 
 QString SavedMessages::checkMessage(const OutgoingMessage& message) {
-    // The shortest key has 16 bytes, and a mask replaces each byte with an asterisk.
-    constexpr int kShortestMask = 16;
     const base::BytesView payload = toBytesView(message.payload);
     if (message.payload.size() > kMaxPayloadBytes) {
         return tr("The payload is larger than 1 MiB. Send it from a file instead.");
@@ -83,7 +81,7 @@ QString SavedMessages::checkMessage(const OutgoingMessage& message) {
         base::containsKnownKey(message.name.toStdString())) {
         return tr("The message contains a gossip key.");
     }
-    if (message.payload.contains(QByteArray(kShortestMask, '*'))) {
+    if (app_protocols::containsKeyMask(base::asText(payload))) {
         return tr("The payload contains a row of asterisks, which is how a gossip key is masked.");
     }
     return {};

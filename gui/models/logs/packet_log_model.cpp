@@ -173,7 +173,8 @@ bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
     for (const base::BytesView payload : capture::listUserPayloads(packet)) {
         total += payload.size();
         if (total <= kMaxSearchDecodedBytes &&
-            term.matchesText(TextFormat::preview(payload, kSearchedPayloadChars))) {
+            term.matchesText(translatePhrase(
+                app_protocols::previewPayloadTree(payload, kSearchedPayloadChars)))) {
             return true;
         }
     }

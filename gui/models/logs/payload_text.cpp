@@ -5,6 +5,7 @@
 #include <span>
 
 #include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_source.h"
 #include "engine/events/payload_decoder.h"
 #include "engine/json/json.h"
 #include "gui/models/common/engine_text.h"
@@ -39,6 +40,10 @@ std::pair<std::size_t, std::size_t> findCommonLine(DiffLines before, DiffLines a
     return {before.size(), after.size()};
 }
 
+std::string wrapInTextCall(const std::string& text) {
+    return json::write(json::makeCall("text", json::makeString(text)));
+}
+
 }  // namespace
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
@@ -48,13 +53,33 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
     if (!decoded.isStructured()) {
         return std::nullopt;
     }
-    json::Value shown = decoded.value;
-    if (decoded.productFormat.empty()) {
-        shown = app_protocols::decodePayloadTree(toBytesView(payload)).value;
+    const bool hasProductFields = !decoded.productFormat.empty();
+    const std::string text = hasProductFields ? json::write(decoded.value, json::Layout::Indented)
+                                              : app_protocols::toSelfContainedText(
+                                                    toBytesView(payload), json::Layout::Indented);
+    return PayloadJson{translatePhrase(decoded.describeFormat()), QString::fromStdString(text)};
+}
+
+bool isLiteralText(const QByteArray& payload) {
+    const app_protocols::PayloadSource literal{.text = payload.toStdString()};
+    const auto source = app_protocols::readPayloadSource(literal.text);
+    return base::isPrintableUtf8(toBytesView(payload)) && source && *source == literal;
+}
+
+QString markAsShortened(const std::string& text) {
+    const std::string call = app_protocols::namesPayloadFormat(text) ? text : wrapInTextCall(text);
+    return QString::fromStdString(call).chopped(1) + QStringLiteral("…");
+}
+
+QString formatPayloadLine(base::BytesView payload, bool isShortened) {
+    if (payload.empty()) {
+        return {};
     }
-    return PayloadJson{translatePhrase(decoded.describeFormat()),
-                       QString::fromStdString(json::write(shown, json::Layout::Indented)),
-                       QString::fromStdString(json::write(decoded.value, json::Layout::Indented))};
+    std::string text = app_protocols::toSelfContainedText(payload);
+    if (text.find_first_of("\t\r\n") != std::string::npos) {
+        text = wrapInTextCall(text);
+    }
+    return isShortened ? markAsShortened(text) : QString::fromStdString(text);
 }
 
 QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype start) {

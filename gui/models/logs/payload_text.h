@@ -4,21 +4,30 @@
 #include <QString>
 #include <optional>
 
+#include "engine/base/bytes.h"
+
 namespace swimscope::gui {
 
 struct PayloadJson {
     /// Name of the payload's format, such as "JSON", "msgpack" or "Serf user event".
     QString format;
-    /// Indented JSON with the keys and numbers of the payload. Invisible characters are escaped.
-    /// Readable Base64 and binary fields are decoded; see app_protocols::decodePayloadTree().
+    /// The indented form of app_protocols::toSelfContainedText(), or the named fields of a
+    /// product's message.
     QString text;
-    /// Like `text` without decoded fields, so that it is valid JSON.
-    QString outerText;
 };
 
 /// Returns nullopt unless events::decodeMessage() finds a structured format.
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId = {});
+
+/// Returns true if `send` and the composer would send `payload` unchanged if it were typed.
+bool isLiteralText(const QByteArray& payload);
+
+/// Marks a result of app_protocols::toSelfContainedText() as incomplete, so that it cannot be sent.
+QString markAsShortened(const std::string& text);
+
+/// Returns app_protocols::toSelfContainedText() without tabs and line breaks, for a copied row.
+QString formatPayloadLine(base::BytesView payload, bool isShortened);
 
 /// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first
 /// offset.

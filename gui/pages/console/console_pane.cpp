@@ -12,6 +12,7 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/models/logs/payload_text.h"
 #include "gui/pages/console/console_delegate.h"
 #include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/zoom.h"
@@ -257,6 +258,21 @@ void ConsolePane::refreshNewRows() {
 
 ExportTable ConsolePane::exportRows(RowScope which) const {
     return m_model.exportRows(rowIndexes(*m_table, which));
+}
+
+QString ConsolePane::selectedText() const {
+    const QList<int> rows = rowIndexes(*m_table, RowScope::Selected);
+    const ExportTable exported = m_model.exportRows(rows);
+    const qsizetype textColumn = exported.fields.indexOf(QStringLiteral("text"));
+    ExportTable copied = exported;
+    copied.row = [&](qsizetype index) {
+        QVariantList cells = exported.row(index);
+        if (const events::MessageRef message = m_model.at(rows[index]).message()) {
+            cells[textColumn] = formatPayloadLine(*message->payload, message->omitted > 0);
+        }
+        return cells;
+    };
+    return toTsv(copied);
 }
 
 TablePage::RowContext ConsolePane::rowContext() const {

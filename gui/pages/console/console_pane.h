@@ -47,6 +47,8 @@ public:
     void setCaptureCommand(const QString& command);
 
     ExportTable exportRows(RowScope which) const override;
+    /// Unlike an export, has the payload of a message in the notation.
+    QString selectedText() const override;
     RowContext rowContext() const override;
 
 Q_SIGNALS:

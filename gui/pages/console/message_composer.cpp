@@ -394,7 +394,7 @@ MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
 
 MessageDraft MessageComposer::draft() const {
     const std::optional<QByteArray> payload = m_editor->payload();
-    OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery(), m_editor->isText()};
+    OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery()};
     message.wasSeen = payload && payload == m_savedPayload;
     const bool isQuery = message.delivery == events::Delivery::Query;
     if (hasSerfName(message.delivery)) {

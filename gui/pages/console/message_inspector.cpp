@@ -249,6 +249,7 @@ void MessageInspector::refresh() {
     m_payload->setPayload(toByteArray(*m_message->payload),
                           m_message->size() > 0 ? tr("Not recorded") : tr("Empty"), {},
                           m_message->header->productId);
+    m_payload->setShortened(m_message->omitted > 0);
     m_payload->toolBar()->setVisible(!m_message->payload->empty());
     m_details->setText(describePayload());
     m_delivery->setMessage(*m_message, m_console);

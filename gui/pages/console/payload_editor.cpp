@@ -16,6 +16,7 @@
 #include "engine/app_protocols/limits.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/logs/payload_text.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
@@ -40,6 +41,10 @@ QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
         return QStringLiteral("JSON");
     }
     return QString::fromStdString(std::string(app_protocols::syntaxName(syntax)));
+}
+
+app_protocols::PayloadSource toLiteralSource(const app_protocols::PayloadSource& source) {
+    return {.text = source.text, .typeByte = source.typeByte, .sample = base::toBytes(source.text)};
 }
 
 class UndoCallbacks final : public QAbstractUndoItem {
@@ -144,6 +149,12 @@ void PayloadEditor::makeViewBar(const QString& name, const QString& title) {
             }
         });
     }
+    // A click on the selected view confirms that refused text is meant literally.
+    connect(m_viewButtons[Text], &QToolButton::clicked, this, [this] {
+        if (!m_content.error.isEmpty()) {
+            selectView(Text);
+        }
+    });
     connect(m_viewButtons[File], &QToolButton::clicked, this, &PayloadEditor::chooseFile);
 }
 
@@ -211,6 +222,10 @@ void PayloadEditor::showReading(const Source& source) {
 }
 
 PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
+    if (source.syntax == Source::Syntax::Text) {
+        return isLiteralText(QByteArray::fromStdString(source.text)) ? source
+                                                                     : toLiteralSource(source);
+    }
     const bool needsOuterForm = !m_usesFieldNotation && !source.sample.empty();
     const base::Bytes bytes =
         needsOuterForm ? app_protocols::encodePayload(source).bytes : base::Bytes();
@@ -225,6 +240,7 @@ void PayloadEditor::decodeAs(const Source& source) {
     const bool isOtherFormat =
         source.syntax != m_shown.syntax || source.typeByte != m_shown.typeByte;
     Content content = m_content;
+    content.namedSyntax.reset();
     content.source = isOtherFormat ? prepareSource(source) : source;
     const int position = m_text->verticalScrollBar()->value();
     replaceContent(content, nullptr);
@@ -233,6 +249,9 @@ void PayloadEditor::decodeAs(const Source& source) {
 
 void PayloadEditor::replaceContent(const Content& content,
                                    std::unique_ptr<QAbstractUndoItem> companion) {
+    if (!showsNamedFormat()) {
+        m_content.namedSyntax.reset();
+    }
     m_content.source = m_shown;
     m_readings.insert(m_text->document()->availableUndoSteps(), m_content);
     m_content = content;
@@ -249,10 +268,38 @@ void PayloadEditor::replaceContent(const Content& content,
     showEncoding(*content.source);
 }
 
-PayloadEditor::Content PayloadEditor::toContent(const app_protocols::EncodedPayload& encoded,
-                                                const Source& source) {
-    return {toByteArray(encoded.bytes), translatePhrase(encoded.error), source,
-            translatePhrase(encoded.warning)};
+PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
+    Content content{.source = input};
+    if (input.text.empty()) {
+        // Empty input is valid in every view, although it is not a JSON value.
+        return content;
+    }
+    const bool isTextView = input.syntax == Source::Syntax::Text;
+    const bool canBeNotation = m_usesFieldNotation && (!isTextView || input.sample.empty());
+    const bool namesFormat = canBeNotation && app_protocols::namesPayloadFormat(input.text);
+    Source source = input;
+    if (namesFormat || (canBeNotation && isTextView)) {
+        const base::Result<Source> read = app_protocols::readPayloadSource(input.text);
+        if (!read) {
+            content.error = translatePhrase(read.error().phrase());
+            return content;
+        }
+        if (namesFormat) {
+            source = *read;
+            source.sample = read->syntax == input.syntax ? input.sample : base::Bytes();
+            content.namedSyntax = read->syntax;
+        }
+    }
+    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    content.bytes = toByteArray(encoded.bytes);
+    content.error = translatePhrase(encoded.error);
+    content.errorOffset = encoded.errorOffset;
+    content.warning = translatePhrase(encoded.warning);
+    return content;
+}
+
+bool PayloadEditor::showsNamedFormat() const {
+    return m_content.namedSyntax && m_content.source == m_shown;
 }
 
 void PayloadEditor::useTextOnly() {
@@ -283,11 +330,14 @@ void PayloadEditor::fitHeightToText() {
 }
 
 QString PayloadEditor::viewName() const {
+    if (showsNamedFormat()) {
+        return nameSyntax(*m_content.namedSyntax);
+    }
     return m_view == Json ? nameSyntax(m_shown.syntax) : m_viewButtons[m_view]->text();
 }
 
 bool PayloadEditor::hasEncodingOptions() const {
-    return m_view != File && m_shown.typeByte;
+    return m_view != File && m_shown.typeByte && !showsNamedFormat();
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
@@ -313,7 +363,7 @@ void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()
 }
 
 void PayloadEditor::setInput(const Source& source) {
-    m_content = toContent(app_protocols::encodePayload(source), source);
+    m_content = encodeInput(source);
     showSource(source);
 }
 
@@ -384,8 +434,10 @@ PayloadEditor::View PayloadEditor::viewOf(const Source& source) {
 void PayloadEditor::selectView(View view) {
     if (view == Text && !m_content.error.isEmpty()) {
         // Invalid input has no bytes to preserve, so its characters become the payload.
+        setInput(toLiteralSource(m_shown));
+    } else if (!m_content.error.isEmpty()) {
         setInput(
-            {.syntax = Source::Syntax::Text, .text = m_shown.text, .typeByte = m_shown.typeByte});
+            {.syntax = Source::Syntax::Json, .text = m_shown.text, .typeByte = m_shown.typeByte});
     } else if (const auto source = findSource(view)) {
         const bool isEdited = source == m_content.source;
         showSource(isEdited ? *source : prepareSource(*source));
@@ -418,7 +470,10 @@ QString PayloadEditor::checkView(View view) const {
             !m_shown.sample.empty() && m_shown.text.find_first_of("{[") != std::string::npos;
         const bool isNotation = isDecoded || m_shown.text.find("(\"") != std::string::npos;
         const bool canKeepAsText = m_view == Json && view == Text && !isNotation;
-        return canKeepAsText ? QString() : tr("Correct or remove the invalid input first");
+        // Notation that names no format needs the encodings of the JSON view.
+        const bool needsEncoding = m_view == Text && view == Json;
+        return canKeepAsText || needsEncoding ? QString()
+                                              : tr("Correct or remove the invalid input first");
     }
     if (m_view == File &&
         std::cmp_greater(m_content.bytes.size(), app_protocols::kMaxDecodedBytes)) {
@@ -457,8 +512,8 @@ PayloadEditor::Source PayloadEditor::readSource() const {
     text.replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
     Source source{.syntax = m_shown.syntax, .text = text.toStdString(), .sample = m_shown.sample};
     source.isOuterForm = m_shown.isOuterForm;
-    if (text.isEmpty() && source.syntax == Source::Syntax::Json) {
-        // New JSON is sent as typed, and not with the whitespace of the deleted text.
+    if (text.isEmpty() && (source.syntax == Source::Syntax::Json || m_view == Text)) {
+        // New input inherits neither the whitespace of deleted JSON, nor that text was literal.
         source.sample.clear();
     }
     if (m_view == Json) {
@@ -471,7 +526,7 @@ PayloadEditor::Source PayloadEditor::readSource() const {
 }
 
 void PayloadEditor::applyEdit() {
-    Source source = readSource();
+    const Source source = readSource();
     // Qt also reports a change of the text format as a change of the text.
     if (source == m_shown) {
         return;
@@ -484,13 +539,8 @@ void PayloadEditor::applyEdit() {
         return;
     }
     m_shown = source;
-    if (source.text.empty()) {
-        // Empty input is valid in every view, although it is not a JSON value.
-        source.syntax = Source::Syntax::Text;
-    }
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
-    m_content = toContent(encoded, m_shown);
-    markError(encoded.errorOffset);
+    m_content = encodeInput(source);
+    markError(m_content.errorOffset);
     refresh();
 }
 
@@ -509,7 +559,6 @@ void PayloadEditor::markError(std::optional<std::size_t> offset) {
 }
 
 void PayloadEditor::refresh() {
-    m_isText = base::isPrintableUtf8(toBytesView(m_content.bytes));
     m_viewButtons[m_view]->setChecked(true);
     for (const View view : {Text, Hex, Json}) {
         setDisabledReason(*m_viewButtons[view], checkView(view));
@@ -517,7 +566,7 @@ void PayloadEditor::refresh() {
     m_textPane->setVisible(m_view != File);
     m_filePane->setVisible(m_view == File);
     // The hex view includes the type byte in its digits.
-    m_encodingPane->setVisible(m_view == Text || m_view == Json);
+    m_encodingPane->setVisible((m_view == Text || m_view == Json) && !showsNamedFormat());
     m_encoding->setVisible(m_view == Json);
     Q_EMIT changed();
 }

@@ -23,6 +23,10 @@ namespace swimscope::gui {
 /// the text, the type byte or the encoding of JSON, or selects or removes a file. A view that
 /// cannot represent the bytes is disabled. Invalid input has no bytes, so it disables the other
 /// views.
+///
+/// With useFieldNotation(), text that names its format is encoded as it states, in every view. The
+/// Text view reads its input as `send` does, unless its source has a sample, which makes it
+/// literal.
 class PayloadEditor : public QFrame {
     Q_OBJECT
 
@@ -35,7 +39,7 @@ public:
     /// Makes the editor as high as its text, up to a few lines, and moves the type byte and the
     /// encoding to viewBar().
     void useInlineLayout();
-    /// Shows the readable Base64 and binary fields of a payload as escaped text.
+    /// Shows the tree of a payload instead of its outer form, and accepts self-contained text.
     void useFieldNotation() { m_usesFieldNotation = true; }
     /// Lets the inline layout grow to a third of the window, and indents a received payload.
     void setExpanded(bool isExpanded);
@@ -49,8 +53,6 @@ public:
     QString describeResizedField() const { return m_content.warning; }
     /// Returns true if a type byte precedes the payload.
     bool hasEncodingOptions() const;
-    /// Returns true if the payload is printable, in any view.
-    bool isText() const { return m_isText; }
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
     std::optional<QByteArray> payload() const;
     QString inputError() const { return m_content.error; }
@@ -87,10 +89,16 @@ private:
         /// The input as last edited, which its view restores. Unset for a file.
         std::optional<Source> source{};
         QString warning{};
+        /// The format that the text itself names.
+        std::optional<Source::Syntax> namedSyntax{};
+        /// The position of the error in the text, in bytes.
+        std::optional<std::size_t> errorOffset{};
     };
 
     static View viewOf(const Source& source);
-    static Content toContent(const app_protocols::EncodedPayload& encoded, const Source& source);
+    Content encodeInput(const Source& input) const;
+    /// Returns true if the text overrides the view, the encoding and the type byte.
+    bool showsNamedFormat() const;
     void showContextMenu(const QPoint& position);
     /// Shows another source of the same bytes.
     void showReading(const Source& source);
@@ -140,7 +148,6 @@ private:
     /// Undo and Redo restore only their text.
     QMap<int, Content> m_readings;
     bool m_usesFieldNotation = false;
-    bool m_isText = true;
     bool m_isExpanded = false;
 };
 

@@ -3,6 +3,8 @@
 #include <QInputDialog>
 #include <utility>
 
+#include "engine/app_protocols/payload/payload.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/confirm_dialog.h"
@@ -36,8 +38,8 @@ void SavedMessageMenu::fill() {
             RowMenu::toItemText(*this, TextFormat::escapeName(saved.name.toStdString()));
         QAction* item =
             addAction(text, this, [this, saved] { Q_EMIT messageChosen(saved.message); });
-        item->setToolTip(TextFormat::toolTip(
-            TextFormat::preview(toBytesView(saved.message.payload), kPreviewChars)));
+        item->setToolTip(TextFormat::toolTip(translatePhrase(
+            app_protocols::previewPayloadTree(toBytesView(saved.message.payload), kPreviewChars))));
         if (!m_composer.isOffered(saved.message.delivery)) {
             setDisabledReason(*item,
                               tr("This cluster does not accept the message's delivery method"));

@@ -66,6 +66,7 @@ TEST(PayloadTree, CopiedTextAndPreviewsRestoreEveryType) {
         {"0a7b2261223a317d", R"(type(10,json({"a":1})))"},
         {"91c4030a5b5d", R"(msgpack([bytes("\n[]")]))"},
         {"686578282230302229", R"x(text("hex(\"00\")"))x"},
+        {"ff00fe", R"(hex("ff00fe"))"},
         {"0168656c6c6f", R"(type(1,text("hello")))"},
         {"7b2261223a20317d", R"({"a": 1})"}};
     for (const auto& [hex, text] : payloads) {
@@ -174,6 +175,15 @@ TEST(PayloadTree, PreviewEscapesAByteOnce) {
     const std::string payload = wrapInJson(base::asBytes("0\x07sensors/room-12/temperature \xff"));
     EXPECT_EQ(previewPayloadTree(base::asBytes(payload), 200).english(),
               R"([base64("0\x07sensors/room-12/temperature \xff")] · JSON)");
+}
+
+TEST(PayloadTree, APreviewOfBinaryDataIsSentExactlyOrNotAtAll) {
+    for (const std::string hex : {"ffff4d657461205c7834312022000aff", "ff00fe01fd02fc03fb04fa05"}) {
+        const base::Bytes bytes = parseTreeHex(hex);
+        EXPECT_EQ(sendText(previewPayloadTree(bytes, 200).english()), hex);
+        const std::string shortened = previewPayloadTree(bytes, 20).english();
+        EXPECT_FALSE(readPayloadSource(shortened)) << shortened;
+    }
 }
 
 TEST(PayloadTree, LeavesWordsHashesAndIdsAlone) {

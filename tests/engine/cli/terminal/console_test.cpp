@@ -161,6 +161,21 @@ TEST(Console, ParsesPollingCommands) {
     }
 }
 
+TEST(Console, SendsAPayloadAsItIsShown) {
+    const auto encode = [](const std::string& arguments) {
+        return base::toHex(parseAs<session::BroadcastCommand>("broadcast " + arguments).payload);
+    };
+    EXPECT_EQ(encode(R"(type(1,msgpack({7:bytes("a")})))"), "018107c40161");
+    EXPECT_EQ(encode(R"(type(1,{7:bytes("a")}) · msgpack (guess))"), "018107c40161");
+    EXPECT_EQ(encode(R"(--format msgpack type(1,{7:bytes("a")}))"), "018107c40161");
+    EXPECT_EQ(encode(R"(--sample 92ce0000010001 [256,2])"), "92ce0000010002");
+    EXPECT_EQ(encode(R"(--format text hex("00"))"), base::toHex(base::asBytes(R"(hex("00"))")));
+    for (const std::string refused : {R"({7:bytes("a")})", R"({"a":"b… · msgpack)",
+                                      "key=****************", R"(gob({"A":1}))"}) {
+        EXPECT_FALSE(parseConsoleLine("broadcast " + refused)) << refused;
+    }
+}
+
 TEST(Console, RejectsInvalidLineWithUsage) {
     for (const char* bad : {"", "   ", "frob", "join", "send n", "send", "broadcast", "event",
                             "ping", "ping a b c", "tag", "tag a", "tag =b", "members x", "leave x",

@@ -94,6 +94,44 @@ private Q_SLOTS:
         }
     }
 
+    void aNestedPayloadArrivesAfterCopyAndAfterEditAndSend() {
+        // Type 1, then {7: 256 as uint32, "Body": binary with {"Place": "blue"}}.
+        const QByteArray received = "018207ce00000100a4426f6479c40c81a5506c616365a4626c7565";
+        m_fixture->action("actionShowMessages").trigger();
+        m_peer.write("join " + m_fixture->bridge->status().address().toUtf8() +
+                     "\nsend-reliable scope " + received + "\n");
+        QTRY_VERIFY_WITH_TIMEOUT(findLastMessage() != nullptr, kTimeoutMs);
+        const ConsoleModel& console = m_fixture->bridge->console();
+        for (int row = 0; row < console.rowCount(); ++row) {
+            if (console.message(row)) {
+                m_fixture->find<QTableView>("messageTable").selectRow(row);
+            }
+        }
+        auto& editor = m_fixture->find<QPlainTextEdit>("payloadText");
+        auto& send = m_fixture->find<QPushButton>("sendButton");
+        const auto sendWithPlace = [&](const QString& place) {
+            editor.moveCursor(QTextCursor::Start);
+            QVERIFY(editor.toPlainText().contains("bytes(msgpack({") && editor.find("blue"));
+            QTest::keyClicks(&editor, place);
+            m_fixture->find<MessageComposer>("messageComposer").setTarget("go");
+            QTRY_VERIFY_WITH_TIMEOUT(send.isEnabled(), kTimeoutMs);
+            send.click();
+        };
+
+        m_fixture->find<QPushButton>("copyPayloadButton").click();
+        m_fixture->find<QPushButton>("editAsNewButton").click();
+        sendWithPlace("red");
+        QTRY_VERIFY_WITH_TIMEOUT(
+            hasPeerPrinted("\"018207ce00000100a4426f6479c40b81a5506c616365a3726564\""), kTimeoutMs);
+
+        // The copy has the values and their types, but not the width of the integer.
+        m_fixture->find<MessageComposer>("messageComposer").clearDraft();
+        editor.paste();
+        sendWithPlace("green");
+        QTRY_VERIFY_WITH_TIMEOUT(
+            hasPeerPrinted("\"018207cd0100a4426f6479c40d81a5506c616365a5677265656e\""), kTimeoutMs);
+    }
+
     void theEngineTheCliAndTheComposerRefuseTheSameMessages() {
         using swimscope::events::Delivery;
         const auto& composer = m_fixture->find<MessageComposer>("messageComposer");

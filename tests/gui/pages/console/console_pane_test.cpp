@@ -1,6 +1,7 @@
 #include "gui/pages/console/console_pane.h"
 
 #include <QAction>
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -13,6 +14,7 @@
 #include "gui/models/logs/console_model.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/console/message_inspector.h"
+#include "gui/pages/console/payload_editor.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/painted_text.h"
@@ -379,11 +381,83 @@ private Q_SLOTS:
         table().selectRow(0);
         QCOMPARE(inspected(), "{\n  \"z\": [],\n  \"a,\\\"\": [\n    9007199254740993\n  ]\n}");
         table().selectRow(1);
-        QCOMPARE(inspected(), "{\n  \"k\": 1\n}");
+        QCOMPARE(inspected(), "msgpack({\n  \"k\": 1\n})");
         m_view->findChild<QToolButton*>("payloadView2")->click();
         QCOMPARE(inspected().simplified(), "0000 81 a1 6b 01 ..k.");
         table().selectRow(2);
         QCOMPARE(inspected(), "plain");
+    }
+
+    void theCopyOfEveryViewSendsTheSameBytes() {
+        const QByteArray payloads[] = {
+            "\x01\x81\x07\xc4\x02\x91\x01",    "msgpack([1])", "plain", "\xff\xfe",
+            R"({"a":"eyJyb29tIjoiYmx1ZSJ9"})", "\x02text"};
+        auto& payloadEditor = *m_view->findChild<PayloadEditor*>();
+        for (const QByteArray& payload : payloads) {
+            m_model->apply(EventBuilder().message("a", payload.toStdString()).take());
+            table().selectRow(m_model->rowCount() - 1);
+            for (const char* view : {"payloadView0", "payloadView1", "payloadView2"}) {
+                m_view->findChild<QToolButton*>(view)->click();
+                m_view->findChild<QPushButton*>("copyPayloadButton")->click();
+                payloadEditor.setPayload("\x09\x91\x05");
+                editor().selectAll();
+                editor().paste();
+                if (swimscope::app_protocols::namesPayloadFormat(
+                        editor().toPlainText().toStdString())) {
+                    QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
+                }
+                payloadEditor.setPayload({});
+                editor().paste();
+                QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
+            }
+            payloadEditor.setPayload(payload);
+            QTest::keyClick(&editor(), Qt::Key_Space);
+            QTest::keyClick(&editor(), Qt::Key_Backspace);
+            QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
+        }
+    }
+
+    void aCopiedRowHasThePayloadInTheNotation() {
+        const std::pair<std::string, QString> payloads[] = {
+            {"\x01\x81\x07\xa2ok", R"(type(1,msgpack({7:"ok"})))"},
+            {"SET color\tblue\n", R"(text("SET color\tblue\n"))"}};
+        for (const auto& [payload, text] : payloads) {
+            m_model->apply(EventBuilder().message("a", payload).take());
+            table().selectRow(m_model->rowCount() - 1);
+            QVERIFY2(m_view->selectedText().split(u'\t').contains(text),
+                     qPrintable(m_view->selectedText()));
+        }
+    }
+
+    void theCopyOfAShortenedPayloadCannotBeSent() {
+        swimscope::events::MessageRecord message{.id = 1,
+                                                 .time = kStart,
+                                                 .payload = swimscope::base::toBytes("the start"),
+                                                 .omitted = 5};
+        m_model->apply(EventBuilder().addMessage(message).take());
+        table().selectRow(0);
+        for (const char* view : {"payloadView1", "payloadView2"}) {
+            m_view->findChild<QToolButton*>(view)->click();
+            m_view->findChild<QPushButton*>("copyPayloadButton")->click();
+            editor().clear();
+            editor().paste();
+            QVERIFY(m_view->findChild<PayloadEditor*>()->inputError().contains("shortened"));
+        }
+    }
+
+    void refusedTextIsSentOnlyAfterAFormatIsSelected() {
+        auto& payloadEditor = *m_view->findChild<PayloadEditor*>();
+        const QByteArray masked(16, '*');
+        editor().setPlainText(masked);
+        QVERIFY(!payloadEditor.payload());
+        m_view->findChild<QToolButton*>("payloadFormat0")->click();
+        QCOMPARE(payloadEditor.payload().value_or("invalid"), masked);
+        editor().clear();
+        editor().setPlainText(R"([bytes("a")])");
+        QVERIFY(!payloadEditor.payload());
+        m_view->findChild<QToolButton*>("payloadFormat2")->click();
+        m_view->findChild<QComboBox*>("payloadJsonEncoding")->setCurrentText("Send as msgpack");
+        QCOMPARE(payloadEditor.payload().value_or("invalid").toHex(), "91c40161");
     }
 
     void listsRecipientsWorstFirstAndGroupsEqualEvidence() {

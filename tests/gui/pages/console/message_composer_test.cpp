@@ -180,7 +180,6 @@ private Q_SLOTS:
         QCOMPARE(message.nodes, NodeNames{"web-1"});
         QCOMPARE(message.payload, QByteArray("hello"));
         QCOMPARE(message.delivery, Delivery::Reliable);
-        QVERIFY(message.isText);
         QVERIFY(!message.envelope);
     }
 
@@ -294,7 +293,6 @@ private Q_SLOTS:
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         pressCtrlEnter();
         QCOMPARE(first(sent).payload, QByteArray("\x01\x2a\xff"));
-        QVERIFY(!first(sent).isText);
         editor().setPlainText("01 2");
         QVERIFY(m_composer->validationError().contains("Invalid hex at line 1, column 4"));
         QVERIFY(!sendButton().isEnabled());
