@@ -55,17 +55,21 @@ std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByt
         return std::nullopt;
     }
     // A recording of version 0.7.0 has such states in different groups.
-    if (differences->lines.empty()) {
+    if (differences->entries.empty()) {
         return PayloadView::tr("The states have the same entries in another order or encoding.");
     }
     QStringList lines;
-    for (const std::string& line : differences->lines) {
-        lines << QString::fromStdString(line);
+    for (const std::vector<std::string>& entry : differences->entries) {
+        for (const std::string& line : entry) {
+            lines << QString::fromStdString(line);
+        }
+        // Wrapped lines of adjacent entries would run together.
+        lines << QString();
     }
     if (differences->omitted > 0) {
         lines << PayloadView::tr("Further differences: %1").arg(differences->omitted);
     }
-    return lines.join(u'\n');
+    return lines.join(u'\n').trimmed();
 }
 
 /// Colors added and removed lines while `base` is set, and otherwise the keys of indented JSON

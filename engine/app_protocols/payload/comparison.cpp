@@ -14,11 +14,19 @@ namespace swimscope::app_protocols {
 
 namespace {
 
+struct MemberKey {
+    std::string_view text{};
+    /// See json::Value::hasLiteralKey.
+    bool isLiteral = false;
+
+    auto operator<=>(const MemberKey&) const = default;
+};
+
 /// A value of a payload's tree, with a hash that is the same for equal values.
 struct HashedValue {
     const json::Value* value = nullptr;
     /// Empty outside of an object. Each value of a repeated protobuf field has the field's key.
-    std::string_view key{};
+    MemberKey key{};
     bool isPair = false;
     std::uint64_t hash = 0;
     std::vector<HashedValue> children{};
@@ -54,7 +62,7 @@ bool isRepeatedField(const json::Value& field) {
 }
 
 HashedValue hashTree(const json::Value& value, bool isProtobuf, bool isPair) {
-    HashedValue result{.value = &value, .key = value.key, .isPair = isPair};
+    HashedValue result{.value = &value, .key = {value.key, value.hasLiteralKey}, .isPair = isPair};
     const bool isCall = value.type == json::Type::Call;
     const bool isList = value.type == json::Type::Array && !isPair;
     const bool hasProtobuf = isCall ? value.text == "protobuf" : isProtobuf;
@@ -64,7 +72,7 @@ HashedValue hashTree(const json::Value& value, bool isProtobuf, bool isPair) {
             // The decoder groups only consecutive values of one type, which depends on their order.
             for (const json::Value& element : child.children) {
                 result.children.push_back(hashTree(element, hasProtobuf, /*isPair=*/false));
-                result.children.back().key = child.key;
+                result.children.back().key = {child.key};
             }
         } else {
             result.children.push_back(hashTree(child, hasProtobuf, isList && hasPairShape(child)));
@@ -78,7 +86,9 @@ HashedValue hashTree(const json::Value& value, bool isProtobuf, bool isPair) {
         if (isCall || isPair) {
             content = combineHashes(content, child.hash);
         } else {
-            content += combineHashes(hashValueText(child.key), child.hash);
+            const std::uint64_t key =
+                combineHashes(child.key.isLiteral, hashValueText(child.key.text));
+            content += combineHashes(key, child.hash);
         }
     }
     result.hash = combineHashes(static_cast<std::uint64_t>(value.type), content);
@@ -100,8 +110,13 @@ bool isContainerValue(const HashedValue& entry) {
     return entry.value->type == json::Type::Object || entry.value->type == json::Type::Array;
 }
 
-/// Returns `name` as a word if that is unambiguous in a path, and otherwise in quotation marks.
-std::string formatPathKey(std::string_view name) {
+/// Quotes a key that would be ambiguous in a path, and puts one that is not a string in
+/// parentheses.
+std::string formatPathKey(MemberKey key) {
+    const std::string_view name = key.text;
+    if (key.isLiteral) {
+        return '(' + std::string(name) + ')';
+    }
     constexpr std::string_view kWordLetters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-:/";
     if (!name.empty() && name.find_first_not_of(kWordLetters) == name.npos) {
@@ -114,7 +129,7 @@ std::string formatPathKey(std::string_view name) {
 
 /// Returns the member `key` of an object or the first element of an array, if that can identify
 /// `entry` in a list. Otherwise returns null.
-const HashedValue* findEntryId(const HashedValue& entry, std::string_view key) {
+const HashedValue* findEntryId(const HashedValue& entry, MemberKey key) {
     const auto id = std::ranges::find(entry.children, key, &HashedValue::key);
     if (!isContainerValue(entry) || id == entry.children.end()) {
         return nullptr;
@@ -126,7 +141,7 @@ const HashedValue* findEntryId(const HashedValue& entry, std::string_view key) {
 using EntriesById = std::map<std::uint64_t, const HashedValue*>;
 
 /// Returns nullopt unless each entry has its own value for `key`.
-std::optional<EntriesById> indexEntries(const HashedEntries& entries, std::string_view key) {
+std::optional<EntriesById> indexEntries(const HashedEntries& entries, MemberKey key) {
     EntriesById index;
     for (const HashedValue* entry : entries) {
         const HashedValue* id = findEntryId(*entry, key);
@@ -139,7 +154,7 @@ std::optional<EntriesById> indexEntries(const HashedEntries& entries, std::strin
 
 /// The member that identifies the entries of two lists.
 struct ListKey {
-    std::string_view name;
+    MemberKey name;
     EntriesById first;
     EntriesById second;
     /// Number of IDs that are in both lists.
@@ -153,7 +168,7 @@ std::optional<ListKey> chooseListKey(const HashedEntries& first, const HashedEnt
     const HashedValue& sample = first.empty() ? *second.front() : *first.front();
     std::optional<ListKey> best;
     for (std::size_t i = 0; i < std::min(sample.children.size(), kMaxCandidates); ++i) {
-        const std::string_view name = sample.children[i].key;
+        const MemberKey name = sample.children[i].key;
         std::optional<EntriesById> inFirst = indexEntries(first, name);
         std::optional<EntriesById> inSecond = indexEntries(second, name);
         if (!inFirst || !inSecond) {
@@ -164,7 +179,7 @@ std::optional<ListKey> chooseListKey(const HashedEntries& first, const HashedEnt
             key.matches += key.second.count(id);
         }
         // The key of a protobuf map is field 1, even if the values match more often.
-        if (name == "1") {
+        if (name.text == "1") {
             return key;
         }
         if (!best || key.matches > best->matches) {
@@ -183,7 +198,8 @@ public:
             const auto format = [](const DecodedPayload& payload) {
                 return payload.typeByte ? std::to_string(*payload.typeByte) : "null";
             };
-            m_result.lines = {"- type(): " + format(first), "+ type(): " + format(second)};
+            m_result.entries.push_back(
+                {"- type(): " + format(first), "+ type(): " + format(second)});
         }
         compareValues(hashPayload(first), hashPayload(second));
         return std::move(m_result);
@@ -215,6 +231,7 @@ private:
             ++m_result.omitted;
             return;
         }
+        std::vector<std::string>& lines = m_result.entries.emplace_back();
         for (const auto& [sign, side] : {std::pair{"- ", first}, std::pair{"+ ", second}}) {
             if (side.entry == nullptr) {
                 continue;
@@ -225,7 +242,7 @@ private:
                 line += " ×" + std::to_string(side.count);
             }
             m_bytes += line.size();
-            m_result.lines.push_back(std::move(line));
+            lines.push_back(std::move(line));
         }
     }
 
@@ -269,7 +286,7 @@ private:
     }
 
     void compareObjects(const HashedValue& first, const HashedValue& second) {
-        std::map<std::string_view, std::pair<HashedEntries, HashedEntries>> members;
+        std::map<MemberKey, std::pair<HashedEntries, HashedEntries>> members;
         for (const HashedValue& child : first.children) {
             members[child.key].first.push_back(&child);
         }
@@ -304,7 +321,7 @@ private:
         std::map<std::string, std::pair<const HashedValue*, const HashedValue*>> entries;
         const auto formatId = [&key](const HashedValue& entry) {
             const std::string id = json::write(*findEntryId(entry, key.name)->value);
-            return key.name.empty() ? id : formatPathKey(key.name) + '=' + id;
+            return key.name.text.empty() ? id : formatPathKey(key.name) + '=' + id;
         };
         for (const auto& [id, entry] : key.first) {
             const auto other = key.second.find(id);

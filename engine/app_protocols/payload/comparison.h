@@ -25,14 +25,15 @@ namespace swimscope::app_protocols {
 std::uint32_t digestByValue(base::BytesView bytes);
 
 struct PayloadDifferences {
-    /// Lines such as `- users[id="a"].ttl: 30`, with "-" for the first payload and "+" for the
-    /// second. An entry that both have, but not equally often, ends with its count, as in "×2".
-    std::vector<std::string> lines;
-    /// Number of differences that are not in `lines`.
+    /// The lines of each entry that differs, one per payload that has it. A line such as
+    /// `- users[id="a"].ttl: 30` has "-" for the first payload and "+" for the second. The line of
+    /// a repeated entry ends with its count, as in "×2".
+    std::vector<std::vector<std::string>> entries;
+    /// Number of differences that are not in `entries`.
     std::size_t omitted = 0;
 };
 
-/// Lists the entries that differ, until the lines have `maxBytes`. Returns no lines for equal
+/// Lists the entries that differ, until the lines have `maxBytes`. Returns no entries for equal
 /// payloads, and nullopt unless both are structured.
 std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::BytesView second,
                                                   std::size_t maxBytes);

@@ -29,12 +29,12 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
     }
     const base::BytesView bytes = *row.payload;
     // A preview alone does not decode a large state.
-    const app_protocols::DecodedPayload decoded = app_protocols::decodePayloadTree(bytes);
-    if (!decoded.isStructured() || decoded.isGuess()) {
-        return app_protocols::previewPayloadTree(bytes, limit).english();
+    if (bytes.size() > kMaxPrintedStateBytes &&
+        app_protocols::decodePayload(bytes).isStructured()) {
+        const std::string text = app_protocols::toSelfContainedText(bytes);
+        return app_protocols::previewPayload(base::asBytes(text), limit).english();
     }
-    return app_protocols::previewPayload(base::asBytes(json::write(decoded.value)), limit)
-        .english();
+    return app_protocols::previewPayloadTree(bytes, limit).english();
 }
 
 /// Returns the differences by key from `base` to `row`, or nullopt unless both are structured.
@@ -50,9 +50,11 @@ std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& bas
     }
     std::string text = "\nState of " + base::formatList(row.nodes).english() +
                        " (+), compared with " + base::formatList(base.nodes).english() + " (-):\n";
-    for (const std::string& line : differences->lines) {
-        text +=
-            "    " + base::truncateText(base::maskKnownKeys(line), kMaxPrintedStateBytes) + "\n";
+    for (const std::vector<std::string>& entry : differences->entries) {
+        for (const std::string& line : entry) {
+            text += "    " + base::truncateText(base::maskKnownKeys(line), kMaxPrintedStateBytes) +
+                    "\n";
+        }
     }
     if (differences->omitted > 0) {
         text += "    Further differences: " + std::to_string(differences->omitted) + "\n";

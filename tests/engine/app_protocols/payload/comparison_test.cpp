@@ -15,10 +15,12 @@ std::string diffPayloads(const std::string& first, const std::string& second) {
         return "not structured";
     }
     EXPECT_EQ(digestByValue(base::asBytes(first)) == digestByValue(base::asBytes(second)),
-              differences->lines.empty());
+              differences->entries.empty());
     std::string text;
-    for (const std::string& line : differences->lines) {
-        text += (text.empty() ? "" : "\n") + line;
+    for (const std::vector<std::string>& entry : differences->entries) {
+        for (const std::string& line : entry) {
+            text += (text.empty() ? "" : "\n") + line;
+        }
     }
     return text;
 }
@@ -54,6 +56,12 @@ TEST(PayloadComparison, ListsOnlyTheMembersThatDiffer) {
               "- x: 1\n+ x: 2\n- y: 2\n+ y: 1");
     EXPECT_EQ(diffPayloads("[]", "{}"), "- []\n+ {}");
     EXPECT_EQ(diffPayloads("\x01[1]", "\x02[1]"), "- type(): 1\n+ type(): 2");
+}
+
+TEST(PayloadComparison, DistinguishesTheTypesOfMsgpack) {
+    EXPECT_EQ(diffPayloads("\x81\x07\x01", "\x81\xa1\x37\x01"), "+ 7: 1\n- (7): 1");
+    EXPECT_EQ(diffPayloads("\x81\xa1k\xa1v", "\x81\xa1k\xc4\x01v"),
+              "- k: \"v\"\n+ k: bytes(\"v\")");
 }
 
 TEST(PayloadComparison, MatchesTheEntriesOfAListByTheirId) {
@@ -146,8 +154,8 @@ TEST(PayloadComparison, FindsOneDifferenceAmongManyEntriesAndLimitsTheLines) {
     const std::optional<PayloadDifferences> all = listDifferences(
         base::asBytes(state), base::asBytes(makeState(true, [](int) { return 1; })), 100);
     ASSERT_TRUE(all);
-    EXPECT_LT(all->lines.size(), 10u);
-    EXPECT_EQ(all->lines.size() / 2 + all->omitted, std::size_t{kEntries});
+    EXPECT_LT(all->entries.size(), 10u);
+    EXPECT_EQ(all->entries.size() + all->omitted, std::size_t{kEntries});
 }
 
 }  // namespace

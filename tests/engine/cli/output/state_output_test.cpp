@@ -28,5 +28,15 @@ State of a (+), compared with b and c (-):
 )")) << text;
 }
 
+TEST(StateOutput, DecodesALargeState) {
+    std::string state;
+    for (int i = 0; i < 5000; ++i) {
+        state += "\x0a\x08\x0a\x01k\x12\x03red";
+    }
+    const std::string text = stateReportText(
+        events::describeState({{test::ViewBuilder("a").state(base::toBytes(state)).build()}}), {});
+    EXPECT_NE(text.find(R"(protobuf({"1":[{"1":"k","2":"red"},)"), std::string::npos) << text;
+}
+
 }  // namespace
 }  // namespace swimscope::cli
