@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "engine/app_protocols/limits.h"
@@ -47,6 +48,8 @@ public:
 private:
     /// Nodes with an equal state of an unknown application.
     struct Group {
+        /// Equal states can differ in their encoding.
+        std::set<std::uint64_t> sizes;
         StateRow row;
         diagnosis::StateVersion version;
     };
@@ -90,6 +93,7 @@ private:
         if (!version) {
             m_incompleteNodes.push_back(node);
         }
+        group.sizes.insert(version ? version->size : view->omitted.size);
         StateRow& row = group.row;
         row.nodes.push_back(node);
         if (!view->userState.empty() || group.version.size == 0) {
@@ -132,8 +136,12 @@ private:
             if (group.version.hasChanged) {
                 changedAt = m_sources.wallTime - (m_sources.now - group.version.since);
             }
+            diagnosis::StateValue size;
+            if (group.sizes.size() == 1) {
+                size = ByteCount{group.version.size};
+            }
             group.row.key = key;
-            group.row.cells = {{group.row.nodes}, {ByteCount{group.version.size}}, {changedAt}};
+            group.row.cells = {{group.row.nodes}, {size}, {changedAt}};
             nodes += group.row.nodes.size();
             table.rows.push_back(std::move(group.row));
         }

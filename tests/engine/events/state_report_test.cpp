@@ -44,11 +44,13 @@ base::Bytes loadAlertmanagerState(const std::string& name) {
 TEST(StateReport, GroupsJsonAndMsgpackByValue) {
     const StateReport report =
         describeState({{makeStateView("a", R"({"x":1,"y":[2,3]})"),
-                        makeStateView("b", R"( {"y": [2.0, 3], "\u0078": 1})"),
+                        makeStateView("b", R"({"y": [2.0, 3], "\u0078": 1} )"),
                         makeStateView("c", "\x82\xa1y\x92\x02\x03\xa1x\x01"),
                         makeStateView("d", R"({"x":"1","y":[2,3]})"),
                         makeStateView("e", R"({"x":1,"y":[3,2]})"), makeStateView("f", "")}});
     EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b, c and e;d;f;");
+    EXPECT_TRUE(
+        std::holds_alternative<std::monostate>(report.tables.at(0).rows.at(0).cells.at(1).value));
     EXPECT_TRUE(describeState({{makeStateView("a", "")}}).tables.empty());
 }
 
