@@ -18,6 +18,8 @@ constexpr std::size_t kHexBytesPerLine = 16;
 /// Qt drops a byte order mark, and converts the other characters to line breaks.
 constexpr std::string_view kCharactersLostInEditors[] = {"\ufeff", "\u2028", "\u2029", "\ufdd0",
                                                          "\ufdd1"};
+/// Precedes the name of the format in a preview.
+constexpr std::string_view kLabelSeparator = "· ";
 
 bool isEditableText(base::BytesView bytes) {
     const std::string_view text = base::asText(bytes);
@@ -88,6 +90,22 @@ EncodedPayload encodeHexText(std::string_view text) {
             .errorOffset = offset};
 }
 
+/// Returns the format of a label such as "· JSON (guess)" in any language, or null.
+const PayloadCodec* findLabeledCodec(std::string_view label) {
+    if (!label.starts_with(kLabelSeparator)) {
+        return nullptr;
+    }
+    std::string name;
+    for (const char letter : label.substr(kLabelSeparator.size())) {
+        const char lower = static_cast<char>(letter | 0x20);
+        if (lower < 'a' || lower > 'z') {
+            break;
+        }
+        name += lower;
+    }
+    return findPayloadCodec(name);
+}
+
 /// Parses a tree, and separates it from what names its format and type byte: the calls around it,
 /// and the label of a preview. It cannot be copied, because it points into its own members.
 class PayloadText {
@@ -129,7 +147,8 @@ public:
             return m_parsed.hasCalls || m_parsed.hasLiteralKeys || m_parsed.hasByteEscapes;
         }
         // Text such as "[INFO] Starting…" is neither.
-        return (m_parsed.hasCalls && !m_parsed.value) || findCut();
+        const bool hasInvalidCall = m_parsed.hasCalls && !m_parsed.value;
+        return hasInvalidCall || findCut() || endsWithFormatLabel();
     }
 
     EncodedPayload describeSyntaxError() const {
@@ -157,8 +176,10 @@ private:
             // A preview ends with the first ellipsis, and a truncated Phrase with the second.
             for (const std::string_view ellipsis : {"…", "..."}) {
                 const std::size_t cut = line.size() - ellipsis.size();
-                if (!m_parsed.value && line.ends_with(ellipsis) &&
-                    m_text.find(' ', m_parsed.offset) >= cut) {
+                const bool isCutValue = !m_parsed.value && m_text.find(' ', m_parsed.offset) >= cut;
+                const bool isCutLabel =
+                    m_parsed.value && m_text.substr(m_parsed.offset).starts_with(kLabelSeparator);
+                if (line.ends_with(ellipsis) && (isCutValue || isCutLabel)) {
                     return cut;
                 }
             }
@@ -192,25 +213,20 @@ private:
         m_span = &m_span->children.back();
     }
 
-    /// Accepts a label such as "· JSON (guess)" in any language.
+    bool endsWithFormatLabel() const {
+        const std::size_t start = m_text.rfind(kLabelSeparator);
+        return start != m_text.npos && findLabeledCodec(m_text.substr(start)) != nullptr;
+    }
+
     void readLabel() {
-        constexpr std::string_view kSeparator = "· ";
         const std::string_view rest = m_text.substr(m_parsed.offset);
         if (m_tree == nullptr || rest.empty()) {
             return;
         }
-        if (rest.starts_with(kSeparator) && m_codec == nullptr && isContainer(*m_tree)) {
-            std::string name;
-            for (const char letter : rest.substr(kSeparator.size())) {
-                const char lower = static_cast<char>(letter | 0x20);
-                if (lower < 'a' || lower > 'z') {
-                    break;
-                }
-                name += lower;
-            }
-            m_codec = findPayloadCodec(name);
+        if (m_codec == nullptr && isContainer(*m_tree)) {
+            m_codec = findLabeledCodec(rest);
         }
-        if (!rest.starts_with(kSeparator) || m_codec == nullptr) {
+        if (!rest.starts_with(kLabelSeparator) || m_codec == nullptr) {
             m_tree = nullptr;
         }
     }
