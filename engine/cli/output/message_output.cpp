@@ -93,8 +93,11 @@ std::string formatMessageContent(const events::MessageRecord& message, bool isCo
                        app_protocols::previewPayload(payload, limit)) {
         return printable(events::previewMessage(message, limit).english());
     }
-    // A preview would normalize the whitespace. Text that resembles the notation is in a call.
-    const std::string content = app_protocols::toSelfContainedText(payload);
+    // A preview would normalize the whitespace.
+    std::string content = app_protocols::toSelfContainedText(payload);
+    if (printable(content) != content) {
+        content = json::write(json::makeCall("text", json::makeString(base::asText(payload))));
+    }
     std::string text = printable(base::truncateText(content, limit));
     if (content == base::asText(payload)) {
         text = "\"" + text + "\"";

@@ -191,6 +191,11 @@ TEST_F(FeedPrinterTest, AnUpdateOfAMessageHasItsIdAndCopies) {
     EXPECT_EQ(update.at("copyCount"), 200);
 }
 
+TEST_F(FeedPrinterTest, TextWithALineBreakIsPrintedInTheNotation) {
+    addMessage({.id = 42, .payload = base::toBytes("a \\x41 \"b\"\n")});
+    EXPECT_THAT(print(), HasSubstr(R"(text("a \\x41 \"b\"\n"))"));
+}
+
 TEST_F(FeedPrinterTest, AnUpdateWithoutAResultPrintsNoLine) {
     addMessage({.id = 42,
                 .isUpdate = true,
