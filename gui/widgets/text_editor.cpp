@@ -11,12 +11,30 @@ TextEditor::TextEditor(QWidget* parent) : QPlainTextEdit(parent) {
     setWordWrapMode(QTextOption::WrapAnywhere);
 }
 
+bool TextEditor::isWholeTextSelected() const {
+    const QTextCursor cursor = textCursor();
+    return cursor.selectionEnd() - cursor.selectionStart() == document()->characterCount() - 1;
+}
+
+QMimeData* TextEditor::createMimeDataFromSelection() const {
+    if (!convertWholeCopy || !isWholeTextSelected()) {
+        return QPlainTextEdit::createMimeDataFromSelection();
+    }
+    auto* copy = new QMimeData;
+    copy->setText(convertWholeCopy(toPlainText()));
+    return copy;
+}
+
 void TextEditor::insertFromMimeData(const QMimeData* source) {
     if (source == nullptr || source->formats().isEmpty()) {
         return;
     }
     if (source->text().size() <= kMaxPastedCharacters) {
-        QPlainTextEdit::insertFromMimeData(source);
+        const bool isHandled =
+            handleWholePaste && isWholeTextSelected() && handleWholePaste(source->text());
+        if (!isHandled) {
+            QPlainTextEdit::insertFromMimeData(source);
+        }
         return;
     }
     const auto showError = [this] {

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QPlainTextEdit>
+#include <functional>
 
 namespace swimscope::gui {
 
@@ -20,10 +21,18 @@ public:
     /// Sets a sentence that follows the error about a paste that is too long.
     void setLongTextAdvice(const QString& advice) { m_longTextAdvice = advice; }
 
+    /// If set, returns what the clipboard receives for a copy of the whole `text`.
+    std::function<QString(const QString& text)> convertWholeCopy;
+    /// If set, receives a paste that would replace the whole text. Returns true if it has done so.
+    std::function<bool(const QString& text)> handleWholePaste;
+
 protected:
+    QMimeData* createMimeDataFromSelection() const override;
     void insertFromMimeData(const QMimeData* source) override;
 
 private:
+    bool isWholeTextSelected() const;
+
     QString m_longTextAdvice;
 };
 

@@ -80,6 +80,8 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
     auto* pane = makeWidget<QWidget>(this, name + QLatin1String("TextPane"));
     auto* editor = makeWidget<TextEditor>(pane, name + QLatin1String("Text"));
     editor->setLongTextAdvice(tr("Save the payload to a file, and select the format “File…”."));
+    editor->convertWholeCopy = std::bind_front(&PayloadEditor::addFormatToCopy, this);
+    editor->handleWholePaste = std::bind_front(&PayloadEditor::pasteAsNewPayload, this);
     m_text = editor;
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFont(fontForRole(FontRole::Mono));
@@ -212,6 +214,30 @@ void PayloadEditor::showContextMenu(const QPoint& position) {
         }
     }
     menu->popup(m_text->viewport()->mapToGlobal(position));
+}
+
+bool PayloadEditor::addsEncoding() const {
+    const bool isEncoded = m_view == Json && m_shown.syntax != Source::Syntax::Json;
+    return m_usesFieldNotation && (isEncoded || m_shown.typeByte);
+}
+
+QString PayloadEditor::addFormatToCopy(const QString& text) const {
+    if (!addsEncoding() || !m_content.error.isEmpty()) {
+        return text;
+    }
+    const auto layout = text.contains(u'\n') ? json::Layout::Indented : json::Layout::Compact;
+    return QString::fromStdString(
+        app_protocols::toSelfContainedText(toBytesView(m_content.bytes), layout));
+}
+
+bool PayloadEditor::pasteAsNewPayload(const QString& text) {
+    const QByteArray bytes = text.toUtf8();
+    if (!addsEncoding() || m_shown.sample.empty() || !isLiteralText(bytes)) {
+        return false;
+    }
+    const Source source = prepareSource(app_protocols::toReadableSource(toBytesView(bytes)));
+    replaceContent({.bytes = bytes, .source = source}, nullptr);
+    return true;
 }
 
 void PayloadEditor::showReading(const Source& source) {

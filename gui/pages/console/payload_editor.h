@@ -100,6 +100,12 @@ private:
     /// Returns true if the text overrides the view, the encoding and the type byte.
     bool showsNamedFormat() const;
     void showContextMenu(const QPoint& position);
+    /// Returns true if the controls add a format or a type byte to the text.
+    bool addsEncoding() const;
+    QString addFormatToCopy(const QString& text) const;
+    /// Keeps plain text or JSON from inheriting the encoding of the received message that it
+    /// replaces. Returns false for an ordinary paste.
+    bool pasteAsNewPayload(const QString& text);
     /// Shows another source of the same bytes.
     void showReading(const Source& source);
     /// Like showReading(), as a step that Undo reverts.

@@ -402,10 +402,7 @@ private Q_SLOTS:
                 payloadEditor.setPayload("\x09\x91\x05");
                 editor().selectAll();
                 editor().paste();
-                if (swimscope::app_protocols::namesPayloadFormat(
-                        editor().toPlainText().toStdString())) {
-                    QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
-                }
+                QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
                 payloadEditor.setPayload({});
                 editor().paste();
                 QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
@@ -413,6 +410,18 @@ private Q_SLOTS:
             payloadEditor.setPayload(payload);
             QTest::keyClick(&editor(), Qt::Key_Space);
             QTest::keyClick(&editor(), Qt::Key_Backspace);
+            QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
+        }
+    }
+
+    void textThatIsCopiedFromTheEditorKeepsItsEncoding() {
+        auto& payloadEditor = *m_view->findChild<PayloadEditor*>();
+        for (const QByteArray payload : {"\x81\xa1k\x01", "\x03[1]", "\x02text"}) {
+            payloadEditor.setPayload(payload);
+            editor().selectAll();
+            editor().copy();
+            payloadEditor.setPayload({});
+            editor().paste();
             QCOMPARE(payloadEditor.payload().value_or("invalid"), payload);
         }
     }
