@@ -171,15 +171,20 @@ public:
 private:
     /// Returns the offset of the ellipsis that cuts off text that is valid up to its last word.
     std::optional<std::size_t> findCut() const {
+        if (m_tree != nullptr) {
+            return std::nullopt;
+        }
         const std::string_view content = m_text.substr(0, m_text.find_last_not_of(" \r\n") + 1);
         for (const std::string_view line : {content, content.substr(0, content.rfind(" · "))}) {
             // A preview ends with the first ellipsis, and a truncated Phrase with the second.
             for (const std::string_view ellipsis : {"…", "..."}) {
                 const std::size_t cut = line.size() - ellipsis.size();
-                const bool isCutValue = !m_parsed.value && m_text.find(' ', m_parsed.offset) >= cut;
-                const bool isCutLabel =
-                    m_parsed.value && m_text.substr(m_parsed.offset).starts_with(kLabelSeparator);
-                if (line.ends_with(ellipsis) && (isCutValue || isCutLabel)) {
+                // After a whole value, a word is ordinary text, as in "[1] Starting…".
+                const std::size_t end =
+                    m_parsed.value ? m_parsed.offset : m_text.find(' ', m_parsed.offset);
+                const bool isInLabel =
+                    m_parsed.value && m_text.substr(m_parsed.offset).starts_with("·");
+                if (line.ends_with(ellipsis) && (end >= cut || isInLabel)) {
                     return cut;
                 }
             }

@@ -97,6 +97,8 @@ TEST(PayloadTree, RefusesTextThatCouldSendSomethingElse) {
         {R"({"a":"b... · msgpack)", "shortened"},
         {R"({"a":tr…)", "shortened"},
         {R"({"a":1} · msg…)", "shortened"},
+        {R"({"a":1} ·…)", "shortened"},
+        {R"({"a":1}…)", "shortened"},
         {R"({"a":1,} · msgpack)", "line 1, column 8"},
         {R"(msgpack(["****************"]))", "masked"},
         {R"(msgpack([bytes(gob({}))]))", "without the types"},
