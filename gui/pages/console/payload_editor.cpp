@@ -222,10 +222,13 @@ bool PayloadEditor::addsEncoding() const {
 }
 
 QString PayloadEditor::addFormatToCopy(const QString& text) const {
-    if (!addsEncoding() || !m_content.error.isEmpty()) {
+    const bool isReceivedJson = m_usesFieldNotation && m_view == Json && !m_shown.sample.empty();
+    if (!m_content.error.isEmpty() || !(addsEncoding() || isReceivedJson)) {
         return text;
     }
-    const auto layout = text.contains(u'\n') ? json::Layout::Indented : json::Layout::Compact;
+    // The indentation of JSON would become part of the payload.
+    const bool isIndented = m_shown.syntax != Source::Syntax::Json && text.contains(u'\n');
+    const auto layout = isIndented ? json::Layout::Indented : json::Layout::Compact;
     return QString::fromStdString(
         app_protocols::toSelfContainedText(toBytesView(m_content.bytes), layout));
 }

@@ -416,7 +416,8 @@ private Q_SLOTS:
 
     void textThatIsCopiedFromTheEditorKeepsItsEncoding() {
         auto& payloadEditor = *m_view->findChild<PayloadEditor*>();
-        for (const QByteArray payload : {"\x81\xa1k\x01", "\x03[1]", "\x02text"}) {
+        for (const QByteArray payload : {"\x81\xa1k\x01", "\x03[1]", "\x02text", "[1,2]"}) {
+            payloadEditor.setExpanded(true);
             payloadEditor.setPayload(payload);
             editor().selectAll();
             editor().copy();
