@@ -42,4 +42,9 @@ inline constexpr std::size_t kMaxTransmissions = 1000;
 inline constexpr std::size_t kMaxCapturedMessageBytes = 64u << 20;
 inline constexpr std::size_t kMaxLiveMessageBytes = 2u << 20;
 
+/// BroadcastCheck gives no result with more node names or a longer one. Its memory grows with the
+/// square of the number.
+inline constexpr std::size_t kMaxCheckedNodes = 1000;
+inline constexpr std::size_t kMaxCheckedNameBytes = 1024;
+
 }  // namespace swimscope::capture

@@ -104,6 +104,9 @@ void MessageTracker::addReceived(base::Instant now, const ReceivedCopy& copy,
 
 std::vector<events::MessageId> MessageTracker::addPacket(base::Instant now, const Packet& packet) {
     expire(now);
+    if (!packet.isTcp) {
+        m_broadcasts.addPacket(m_cluster, packet);
+    }
     std::vector<events::MessageId> ids;
     for (const base::BytesView bytes : listUserPayloads(packet)) {
         const std::size_t hash = hashContent(bytes);
@@ -262,8 +265,10 @@ void MessageTracker::addToPath(Message& message, const Packet& packet) {
     if (elapsed < -kCopyWindow && !message.path.empty()) {
         elapsed = message.path.back().elapsed;
     }
+    const bool isInCompound =
+        std::ranges::count(packet.parts, Part::Kind::Message, &Part::kind) > 1;
     message.path.insert(std::ranges::upper_bound(message.path, elapsed, {}, &CapturedCopy::elapsed),
-                        {elapsed, packet.from, packet.to, packet.isTcp});
+                        {elapsed, packet.from, packet.to, packet.isTcp, isInCompound});
     // The vector can have twice the capacity.
     charge(message, 2 * sizeof(CapturedCopy));
 }
@@ -305,10 +310,27 @@ void MessageTracker::expire(base::Instant now) {
     while (!m_closingOrder.empty()) {
         Message& oldest = *m_closingOrder.front();
         const bool isFull = m_bytes > m_maxBytes || m_closingOrder.size() > kMaxOpenMessages;
-        if (!isFull && now <= oldest.lastCopyAt + kCopyWindow) {
+        const bool isEarly = now <= oldest.lastCopyAt + kCopyWindow;
+        if (!isFull && isEarly) {
             return;
         }
+        if (isEarly) {
+            // Further copies would start a record that lacks the first ones.
+            m_broadcasts.addGap();
+        }
+        checkReach(oldest);
         close(oldest);
+    }
+}
+
+void MessageTracker::checkReach(Message& message) {
+    events::MessageRecord& record = message.record;
+    if (message.path.empty() || message.path.front().isTcp || record.isOutgoing()) {
+        return;
+    }
+    record.reach = m_broadcasts.addMessage(m_cluster, record.time, message.path);
+    if (record.reach != events::MessageReach::NoKnownMiss) {
+        schedule(message, base::Instant::min());
     }
 }
 

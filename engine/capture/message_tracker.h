@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/capture/broadcast_check.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/message_path.h"
 #include "engine/capture/packet.h"
@@ -59,6 +60,8 @@ public:
         m_maxBytes = std::max(m_maxBytes, kMaxCapturedMessageBytes);
     }
     bool seesTransmissions() const { return static_cast<bool>(m_cluster.findName); }
+    /// Receives the UDP packets, and each peer's UDP message when its record closes.
+    BroadcastCheck& broadcasts() { return m_broadcasts; }
     /// Sets the product that decodes the records that are taken from then on.
     void setProduct(const diagnosis::Product& product) { m_product = &product; }
 
@@ -137,12 +140,14 @@ private:
     void keepOpen(base::Instant now, Message& message);
     void leaveClosingOrder(Message& message);
     void schedule(Message& message, base::Instant time);
+    void checkReach(Message& message);
     void close(Message& message);
     /// Returns null if the record equals the last one.
     events::MessageRef publish(Message& message);
 
     std::size_t m_maxBytes;
     CapturedCluster m_cluster;
+    BroadcastCheck m_broadcasts;
     const diagnosis::Product* m_product = nullptr;
     /// The time of the last expire().
     base::Instant m_now{};

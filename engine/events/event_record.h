@@ -60,7 +60,7 @@ using SessionEvent =
                  MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
                  diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
                  PollingState, MessageRef, diagnosis::FindingEvent, LocalNodeSample, JournalEntry,
-                 JournalHistory>;
+                 JournalHistory, CaptureState>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

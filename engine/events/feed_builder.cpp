@@ -94,6 +94,11 @@ struct FeedBuilder::Visitor {
         publishSession(SessionUpdate::Part::Polling);
     }
 
+    void operator()(CaptureState& state) {
+        builder.m_session.capture = std::make_shared<CaptureState>(std::move(state));
+        publishSession(SessionUpdate::Part::Capture);
+    }
+
     void operator()(SessionEnded& ended) {
         clearDeadlinesBefore(base::Instant::max());
         builder.m_session.endReason = ended.reason.phrase();

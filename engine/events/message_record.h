@@ -65,6 +65,16 @@ enum class DeliveryEvidence : std::uint8_t {
     Responded,
 };
 
+/// The result of capture::BroadcastCheck for a message that a node did not get.
+enum class MessageReach : std::uint8_t {
+    /// The message was sent to every node, or was not checked.
+    NoKnownMiss,
+    /// The message was gossiped, but was not sent to every node.
+    LostBroadcast,
+    /// The message went to only some nodes, and can be a direct message.
+    SomeNodes,
+};
+
 /// The strongest evidence for one node.
 struct RecipientResult {
     std::string node;
@@ -205,6 +215,8 @@ struct MessageRecord {
     /// Oldest first. Empty unless the packets between peers are visible, as in a capture or the
     /// demo. Shorter than `copyCount` beyond the limits in capture/limits.h.
     std::vector<Transmission> transmissions{};
+    /// Set only in the last update. It is not recorded.
+    MessageReach reach = MessageReach::NoKnownMiss;
     /// Why evidence can be missing, as a sentence without a period. Can be empty.
     base::Phrase caveat{};
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/events/capture_state.h"
 #include "engine/events/connection_state.h"
 #include "engine/swim/payload_limits.h"
 
@@ -44,7 +45,7 @@ struct PollingState {
 
 /// The whole state of a session, after one of its parts has changed.
 struct SessionUpdate {
-    enum class Part : std::uint8_t { Start, Connection, Polling, End };
+    enum class Part : std::uint8_t { Start, Connection, Polling, Capture, End };
 
     Part changed = Part::Connection;
     /// Null until an engine runs. Replaced with each mode, local node and remote connection.
@@ -52,6 +53,8 @@ struct SessionUpdate {
     ConnectionState connection{};
     /// Unset until an engine runs.
     std::optional<PollingState> polling{};
+    /// Null until a capture has been requested, or a pipe or the demo supplies packets.
+    std::shared_ptr<const CaptureState> capture{};
     /// Set once the session has ended. The reason can be empty.
     std::optional<base::Phrase> endReason{};
 };

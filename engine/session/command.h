@@ -164,6 +164,11 @@ struct RefreshCommand {};
 /// Approves the step that events::ConnectionState::approval names. An approved upload also covers
 /// the later connections of the session.
 struct ApproveCommand {};
+/// Starts or stops a capture of the gossip of the listed nodes with tcpdump. Its progress is
+/// reported by events::CaptureState. Refused by a remote session, with a pipe and in the demo.
+struct CaptureCommand {
+    bool isEnabled = true;
+};
 /// Describes what a user interface displays, and replaces the previous WatchCommand. This command
 /// has no result. An attached session ignores it.
 struct WatchCommand {
@@ -181,6 +186,7 @@ using SessionCommand =
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
-                 ApproveCommand, AcceptJoinCommand, WatchCommand, poller::PollerCommand>;
+                 ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand,
+                 poller::PollerCommand>;
 
 }  // namespace swimscope::session

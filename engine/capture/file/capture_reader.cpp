@@ -123,6 +123,7 @@ void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
             return;
         case GossipDecoder::Verdict::Undecryptable:
             m_undecryptedSender = m_undecryptedSender.value_or(payload.from);
+            m_messages.broadcasts().addGap();
             break;
         case GossipDecoder::Verdict::Rejected:
             break;
@@ -150,6 +151,7 @@ void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
     }
     if (payload.kind == TransportPayload::Kind::Udp && m_decoder.isGossipAddress(payload.to)) {
         m_members.discardStates();
+        m_messages.broadcasts().addGap();
     }
 }
 
@@ -225,6 +227,9 @@ bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
     m_summary.frameCount = progress.frameCount;
     m_summary.fraction = progress.fraction;
     m_lacksFragments = progress.lacksFragments;
+    if (m_lacksFragments) {
+        m_messages.broadcasts().addGap();
+    }
     if (progress.isWaiting) {
         addDueMessages(m_clock.now() + m_idleTime, kMaxMessageUpdateInterval);
     }
@@ -253,6 +258,7 @@ void CaptureReader::Impl::deliverStep() {
                                                  events::StatusUpdate{status}});
     }
     m_step.summary = m_summary;
+    m_step.summary.broadcasts = m_messages.broadcasts().result();
     m_step.summary.notice = makeNotice();
     m_stepBytes = 0;
     const bool continues = m_handleStep(std::exchange(m_step, std::move(next)));

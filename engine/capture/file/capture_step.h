@@ -43,6 +43,7 @@ struct CaptureSummary {
     std::optional<double> fraction{};
     /// Can change or disappear until `isFinished`.
     std::optional<CaptureNotice> notice{};
+    events::BroadcastResult broadcasts{};
     /// True in the last step.
     bool isFinished = false;
 

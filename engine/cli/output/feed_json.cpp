@@ -120,6 +120,7 @@ std::string sessionJson(const events::FeedRecord& record) {
                 .add("reason", update.endReason->english())
                 .finish();
         case events::SessionUpdate::Part::Polling:
+        case events::SessionUpdate::Part::Capture:
             break;
     }
     return {};

@@ -133,6 +133,7 @@ std::string sessionText(const events::SessionUpdate& update, base::WallTime time
                                      ? "Session ended"
                                      : printable(update.endReason->english()));
         case events::SessionUpdate::Part::Polling:
+        case events::SessionUpdate::Part::Capture:
             break;
     }
     return {};

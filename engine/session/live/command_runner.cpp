@@ -595,6 +595,10 @@ void CommandRunner::operator()(const WatchCommand& watch) {
     }
 }
 
+void CommandRunner::operator()(const CaptureCommand&) {
+    reply(false, base::phrase("Cannot start a capture in this session"));
+}
+
 void CommandRunner::operator()(const RefreshCommand&) {
     m_monitor.submitInternal(poller::PollCluster{});
     reply(true, base::phrase("Polling every node"));

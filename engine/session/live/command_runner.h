@@ -49,6 +49,7 @@ public:
     void operator()(const SetPollingCommand& set);
     void operator()(const RefreshCommand&);
     void operator()(const ApproveCommand&);
+    void operator()(const CaptureCommand&);
     void operator()(const WatchCommand& watch);
     void operator()(const poller::PollerCommand& command);
 

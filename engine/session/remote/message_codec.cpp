@@ -375,7 +375,8 @@ void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {
 }
 
 void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
-    static_assert(std::variant_size_v<SessionCommand> == 22, "Map the new command");
+    // A remote session takes no CaptureCommand.
+    static_assert(std::variant_size_v<SessionCommand> == 23, "Map the new command");
     MAP_ALTERNATIVE(join, JoinCommand);
     MAP_ALTERNATIVE(leave, LeaveCommand);
     MAP_ALTERNATIVE(members, MembersCommand);
