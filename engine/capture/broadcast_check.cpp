@@ -65,6 +65,10 @@ bool wasGossiped(std::span<const CapturedCopy> copies) {
 
 }  // namespace
 
+bool BroadcastCheck::Node::hasChangedSince(base::WallTime time) const {
+    return changedAt > time - kSettleTime;
+}
+
 BroadcastCheck::Node* BroadcastCheck::addNode(std::string_view name) {
     if (const auto found = m_nodes.find(name); found != m_nodes.end()) {
         return &found->second;
@@ -146,7 +150,7 @@ std::optional<std::size_t> BroadcastCheck::countMisses(
     base::WallTime last) const {
     for (const std::string& name : senders) {
         const Node* const node = findNode(name);
-        if (node == nullptr || !node->isSteady(first, last)) {
+        if (node == nullptr || !(node->isSteady(first, last) || node->hasChangedSince(first))) {
             return std::nullopt;
         }
     }
@@ -155,7 +159,7 @@ std::optional<std::size_t> BroadcastCheck::countMisses(
     for (const std::string_view name : members) {
         const Node& node = *findNode(name);
         const bool hasCopy = senders.contains(name) || recipients.contains(name);
-        if (hasCopy || node.changedAt > first - kSettleTime) {
+        if (hasCopy || node.hasChangedSince(first)) {
             continue;
         }
         if (node.isSteady(first, last)) {
@@ -185,8 +189,11 @@ events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, 
     const base::WallTime last = toTime(copies.back());
     const bool isWhole = m_gapAt < first - kSettleTime && last + kSettleTime <= m_latest &&
                          copies.size() < kMaxTransmissions;
+    const bool isCovered = members.size() > 1 && checkCoverage(members);
+    const Node* const origin = findNode(cluster.findName(copies.front().from));
+    const bool hasSteadyOrigin = origin != nullptr && origin->isSteady(first, last);
     std::optional<std::size_t> misses;
-    if (members.size() > 1 && checkCoverage(members) && isWhole) {
+    if (isCovered && isWhole && hasSteadyOrigin) {
         misses = countMisses(members, senders, recipients, first, last);
     }
     if (!misses) {

@@ -26,9 +26,10 @@ namespace swimscope::capture {
 ///  - no packet was dropped or unreadable while it spread.
 ///  - its senders are steady. Otherwise copies can precede the capture or still be queued.
 ///
-/// A node that has joined, left or died meanwhile is ignored. A steady node without a copy has
-/// missed the message. That is a lost broadcast only if the message was gossiped: a copy shared a
-/// compound packet, or a sender repeated it to other nodes in a later gossip round.
+/// A node that has joined, left or died meanwhile is ignored, unless it is the first sender. A
+/// steady node without a copy has missed the message. That is a lost broadcast only if the message
+/// was gossiped: a copy shared a compound packet, or a sender repeated it to other nodes in a later
+/// gossip round.
 ///
 /// Memory is bounded. Performs no I/O and is not thread-safe.
 class BroadcastCheck {
@@ -56,6 +57,8 @@ private:
         bool isSteady(base::WallTime first, base::WallTime last) const {
             return firstRoomAt < first && lastRoomAt > last;
         }
+        /// Includes a change shortly before `time`, which not all nodes have received yet.
+        bool hasChangedSince(base::WallTime time) const;
     };
 
     /// Returns null for an empty name and beyond kMaxCheckedNodes.

@@ -37,6 +37,38 @@ TableRow makeOverheardRow(const diagnosis::MemberStatus& node) {
             events::formatMetadata(node.identity()->meta())};
 }
 
+/// A file does not state how many packets were dropped.
+events::BroadcastSummary describeFileBroadcasts(const events::BroadcastResult& result) {
+    return events::describeBroadcasts(result, /*droppedCount=*/std::nullopt);
+}
+
+bool hasUdpMessages(const events::BroadcastResult& result) {
+    return result.checkedCount() + result.uncheckedCount > 0;
+}
+
+JsonLine broadcastsJson(const events::BroadcastResult& result) {
+    JsonLine json;
+    json.add("text", describeFileBroadcasts(result).title.english())
+        .add("complete", result.completeCount)
+        .add("lost", result.lostCount)
+        .add("partial", result.partialCount)
+        .add("unchecked", result.uncheckedCount)
+        .add("relayed", result.hasRelay);
+    return json;
+}
+
+std::string formatBroadcasts(const events::BroadcastResult& result) {
+    if (!hasUdpMessages(result)) {
+        return {};
+    }
+    const events::BroadcastSummary summary = describeFileBroadcasts(result);
+    std::string text = summary.title.english() + "\n";
+    for (const base::Phrase& detail : summary.details) {
+        text += "    " + printable(detail.english()) + "\n";
+    }
+    return text;
+}
+
 }  // namespace
 
 std::string captureJson(const capture::CaptureSummary& summary,
@@ -47,6 +79,9 @@ std::string captureJson(const capture::CaptureSummary& summary,
         .add("packets", summary.packetCount);
     if (summary.notice) {
         json.add("notice", summary.notice->text.english());
+    }
+    if (hasUdpMessages(summary.broadcasts)) {
+        json.addObject("broadcasts", broadcastsJson(summary.broadcasts));
     }
     std::vector<JsonLine> members;
     for (const diagnosis::MemberStatus& node : status.members) {
@@ -64,7 +99,8 @@ std::string captureText(const capture::CaptureSummary& summary,
     return "\n" + formatTable(rows, style, {"METADATA"}) +
            "\nGossip packets: " + std::to_string(summary.packetCount) + ", from " +
            base::formatTime(summary.from, base::TimeStyle::Zoned) + " to " +
-           base::formatTime(summary.until, base::TimeStyle::Zoned) + "\n";
+           base::formatTime(summary.until, base::TimeStyle::Zoned) + "\n" +
+           formatBroadcasts(summary.broadcasts);
 }
 
 }  // namespace swimscope::cli

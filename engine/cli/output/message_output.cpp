@@ -78,6 +78,10 @@ void addCopyFields(JsonLine& json, const events::MessageRecord& message) {
             .add("to", copy.to)
             .add("transport", copy.isTcp ? "tcp" : "udp");
     }
+    if (message.reach != events::MessageReach::NoKnownMiss) {
+        const bool isLost = message.reach == events::MessageReach::LostBroadcast;
+        json.add("reach", isLost ? "lostBroadcast" : "someNodes");
+    }
     json.add("copyCount", std::uint64_t{message.copyCount})
         .add("senderCount", std::uint64_t{message.senderCount})
         .addObjects("senders", senders)

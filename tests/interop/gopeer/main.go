@@ -160,6 +160,17 @@ func (p *peer) sendHex(reliable bool, name, text string) error {
 	return p.send(reliable, name, bytes)
 }
 
+func (p *peer) broadcast(text string) error {
+	bytes, err := hex.DecodeString(text)
+	if err != nil {
+		return err
+	}
+	p.seen.Store(string(bytes), true)
+	p.queue.QueueBroadcast(relayed(bytes))
+	emit("queued", fields{"hex": text})
+	return nil
+}
+
 func (p *peer) withKey(text string, use func([]byte) error) error {
 	if p.ring == nil {
 		return fmt.Errorf("started without a key")
@@ -187,7 +198,8 @@ func (p *peer) updateMeta(meta string) error {
 func (p *peer) run(args []string) error {
 	argCounts := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
-		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1, "burst": 3}
+		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1, "burst": 3,
+		"broadcast": 2, "flood": 3}
 	if count, known := argCounts[args[0]]; !known || len(args) != count {
 		return fmt.Errorf("invalid command: %s", strings.Join(args, " "))
 	}
@@ -203,6 +215,10 @@ func (p *peer) run(args []string) error {
 		return p.sendSized(args[0] == "sized-reliable", args[1], args[2])
 	case "burst":
 		return p.burst(args[1], args[2])
+	case "broadcast":
+		return p.broadcast(args[1])
+	case "flood":
+		return p.flood(args[1], args[2])
 	case "update":
 		return p.updateMeta(args[1])
 	case "leave":
@@ -275,6 +291,7 @@ func main() {
 	state := flag.Int("state", 0, "bytes of application state in each push/pull")
 	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
+	retransmits := flag.Int("retransmits", 20, "number of copies of each broadcast")
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
@@ -294,7 +311,7 @@ func main() {
 
 	p := &peer{meta: []byte(*meta), state: *state, relay: *relay}
 	// Twenty transmissions reach every node of a small cluster.
-	p.queue.RetransmitMult = 20
+	p.queue.RetransmitMult = *retransmits
 	p.queue.NumNodes = func() int { return 1 }
 	config := basicConfig(*timing, *name, *bind, *port)
 	if err := setLabel(config, *label, *skipLabel); err != nil {

@@ -249,7 +249,7 @@ class GoPeer(JsonProcess):
 
     def __init__(self, name, address, join=None, key=None, meta=None, timing="local", label=None,
                  skip_label_check=False, state=0, extra=0, port=PORT, generation=None, relay=False,
-                 store=False, burst=False):
+                 store=False, burst=False, retransmits=None):
         self.name = name
         self.address = endpoint(address, port)
         self.generation = generation or generation_of_this_run()
@@ -260,7 +260,7 @@ class GoPeer(JsonProcess):
                            "golang-go and golang-github-hashicorp-memberlist-dev")
         command = [path, "-name", name, "-bind", address, "-port", str(port), "-timing", timing]
         for option, value in (("-join", join), ("-key", key), ("-meta", meta), ("-label", label),
-                              ("-state", state), ("-extra", extra)):
+                              ("-state", state), ("-extra", extra), ("-retransmits", retransmits)):
             if value:
                 command += [option, str(value)]
         if relay:
