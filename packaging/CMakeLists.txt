@@ -18,6 +18,20 @@ if(SWIMSCOPE_GUI)
 endif()
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
+# A program looks for the capture helper in ../libexec/swimscope, also in the build folder.
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  configure_file(capture/swimscope-capture
+    ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/../libexec/swimscope/swimscope-capture COPYONLY)
+  cmake_path(SET capture_helper_folder NORMALIZE ${CMAKE_INSTALL_FULL_BINDIR}/../libexec/swimscope)
+  configure_file(capture/org.swimscope.capture.policy.in org.swimscope.capture.policy @ONLY)
+  if(SWIMSCOPE_GUI)
+    cmake_path(SET capture_destination NORMALIZE ${CMAKE_INSTALL_BINDIR}/../libexec/swimscope)
+    install(PROGRAMS capture/swimscope-capture DESTINATION ${capture_destination})
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/org.swimscope.capture.policy
+      DESTINATION ${CMAKE_INSTALL_DATADIR}/polkit-1/actions)
+  endif()
+endif()
+
 # Builds the CLI, and its static copy if that exists.
 add_custom_target(swimscope_cli_programs)
 add_dependencies(swimscope_cli_programs swimscope-node)

@@ -83,7 +83,7 @@ void Tap::streamFailed(base::Instant now, io::ExchangeId id, const io::NetworkEr
 
 void Tap::takeActions(std::vector<io::Action>& out) {
     m_machine.takeActions(out);
-    if (!m_queue.isEnabled() && m_streams.empty() && !m_sources.inspectsAllDatagrams) {
+    if (!m_queue.isEnabled() && m_streams.empty() && !m_sources.inspectsAllDatagrams()) {
         return;
     }
     for (const io::Action& action : out) {
@@ -101,7 +101,7 @@ void Tap::takeActions(std::vector<io::Action>& out) {
 
 void Tap::captureDatagram(const base::Endpoint& peer, bool isOutgoing, base::BytesView bytes) {
     const bool isAdmitted = m_queue.isEnabled() && m_queue.admit(m_sources.now());
-    if (!isAdmitted && !m_sources.inspectsAllDatagrams) {
+    if (!isAdmitted && !m_sources.inspectsAllDatagrams()) {
         return;
     }
     const auto dissect = [bytes](const wire::Security& security) {

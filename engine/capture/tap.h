@@ -24,8 +24,8 @@ public:
         std::function<bool(const base::Endpoint& peer, bool isTcp)> involvesPoller;
         /// Receives each dissected packet and may tag it. Returns false to omit it from the queue.
         std::function<bool(Packet& packet)> inspect;
-        /// If true, `inspect` also receives the UDP packets that the queue does not admit.
-        bool inspectsAllDatagrams = false;
+        /// Returns true while `inspect` also needs the UDP packets that the queue does not admit.
+        std::function<bool()> inspectsAllDatagrams = [] { return false; };
     };
 
     /// `machine` and `queue` must outlive the tap.

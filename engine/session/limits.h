@@ -170,7 +170,9 @@ inline constexpr std::size_t kMaxDemoGuests = 32;
 /// A demo node ignores a larger application state.
 inline constexpr std::size_t kMaxDemoStateBytes = 4096;
 /// Maximum memory of the packets between other nodes that wait for the session.
-inline constexpr std::size_t kMaxPeerTrafficBytes = 2u << 20;
+inline constexpr std::size_t kMaxPeerTrafficBytes = 8u << 20;
+/// Number of addresses in the filter of a capture. packaging/capture has the same limit.
+inline constexpr std::size_t kMaxCapturedNodes = 512;
 /// Interval at which a session takes those packets.
 inline constexpr base::Duration kPeerTrafficInterval = std::chrono::milliseconds(100);
 /// Time for which a capture can still deliver the packets of a closed socket.

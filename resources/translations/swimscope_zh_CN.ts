@@ -9940,30 +9940,102 @@
         <message numerus="yes">
             <source>All {0} broadcasts were sent to every node</source>
             <translation>
-            <numerusform>{0} 条广播均已发送到所有节点</numerusform>
-        </translation>
+                <numerusform>{0} 条广播均已发送到所有节点</numerusform>
+            </translation>
         </message>
         <message numerus="yes">
             <source>{0} messages went to only some nodes, and may be direct messages</source>
             <translation>
-            <numerusform>{0} 条消息只发送到部分节点，可能是直接消息</numerusform>
-        </translation>
+                <numerusform>{0} 条消息只发送到部分节点，可能是直接消息</numerusform>
+            </translation>
         </message>
         <message numerus="yes">
             <source>{0} messages were omitted, because the capture may lack copies</source>
             <translation>
-            <numerusform>已略过 {0} 条消息，因为抓包可能缺少其副本</numerusform>
-        </translation>
+                <numerusform>已略过 {0} 条消息，因为抓包可能缺少其副本</numerusform>
+            </translation>
         </message>
         <message numerus="yes">
             <source>The capture has dropped {0} packets</source>
             <translation>
-            <numerusform>抓包已丢弃 {0} 个数据包</numerusform>
-        </translation>
+                <numerusform>抓包已丢弃 {0} 个数据包</numerusform>
+            </translation>
         </message>
         <message>
             <source>Cannot start a capture in this session</source>
             <translation>无法在此会话中开始抓包</translation>
+        </message>
+        <message>
+            <source>Cannot start the capture: {0}</source>
+            <translation>无法开始捕获：{0}</translation>
+        </message>
+        <message>
+            <source>tcpdump has ended. Restart the capture.</source>
+            <translation>tcpdump 已结束。请重新开始捕获。</translation>
+        </message>
+        <message>
+            <source>tcpdump has ended ({0}). Restart the capture.</source>
+            <translation>tcpdump 已结束（{0}）。请重新开始捕获。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: tcpdump is not installed. Install the package tcpdump.</source>
+            <translation>无法捕获：未安装 tcpdump。请安装 tcpdump 软件包。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: the password dialog was dismissed. Restart the capture and enter an administrator&apos;s password.</source>
+            <translation>无法捕获：密码对话框已被取消。请重新开始捕获并输入管理员密码。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: no polkit agent is running to ask for a password. Run the polkit agent of your desktop.</source>
+            <translation>无法捕获：没有正在运行的 polkit 代理来询问密码。请运行桌面环境的 polkit 代理。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: the authorization was refused. Restart the capture with an administrator&apos;s password.</source>
+            <translation>无法捕获：授权被拒绝。请使用管理员密码重新开始捕获。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: {0}. Run tcpdump with sudo, and open its file.</source>
+            <translation>无法捕获：{0}。请用 sudo 运行 tcpdump，然后打开其文件。</translation>
+        </message>
+        <message>
+            <source>tcpdump did not start</source>
+            <translation>tcpdump 未启动</translation>
+        </message>
+        <message>
+            <source>Cannot capture: {0} is missing. Run tcpdump with sudo, and open its file.</source>
+            <translation>无法捕获：缺少 {0}。请用 sudo 运行 tcpdump，然后打开其文件。</translation>
+        </message>
+        <message>
+            <source>Cannot capture: tcpdump needs privileges, and pkexec is not installed. Install the package pkexec.</source>
+            <translation>无法捕获：tcpdump 需要特权，但未安装 pkexec。请安装 pkexec 软件包。</translation>
+        </message>
+        <message>
+            <source>Starting the capture</source>
+            <translation>正在开始捕获</translation>
+        </message>
+        <message>
+            <source>Stopped the capture</source>
+            <translation>已停止捕获</translation>
+        </message>
+        <message>
+            <source>Cannot start a capture: the session already has one</source>
+            <translation>无法开始捕获：会话已有一个捕获</translation>
+        </message>
+        <message>
+            <source>Cannot capture: no node is known yet. Check the connection.</source>
+            <translation>无法捕获：尚无已知节点。请检查连接。</translation>
+        </message>
+        <message>
+            <source>Cannot stop a capture that the session has not started</source>
+            <translation>无法停止不是由本会话启动的捕获</translation>
+        </message>
+        <message>
+            <source>The capture does not cover {0}</source>
+            <translation>捕获未覆盖 {0}</translation>
+        </message>
+        <message>
+            <source>Cannot capture in a remote or attached session. Run tcpdump on the host of a node, and open its file.</source>
+            <translation>无法在远程会话或附加会话中捕获。请在节点所在的主机上运行 tcpdump，然后打开其文件。</translation>
         </message>
     </context>
     <context>

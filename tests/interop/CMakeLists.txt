@@ -70,6 +70,10 @@ list(APPEND environment
 add_executable(demo_host demo_host/demo_host.cpp)
 target_link_libraries(demo_host PRIVATE swimscope_session)
 list(APPEND environment SWIMSCOPE_DEMO_HOST=$<TARGET_FILE:demo_host>)
+find_package(nlohmann_json 3.9 REQUIRED)
+add_executable(capture_host capture_host/capture_host.cpp)
+target_link_libraries(capture_host PRIVATE swimscope_session nlohmann_json::nlohmann_json)
+list(APPEND environment SWIMSCOPE_CAPTURE_HOST=$<TARGET_FILE:capture_host>)
 add_executable(payload_host payload_host/payload_host.cpp)
 target_link_libraries(payload_host PRIVATE swimscope_app_protocols)
 list(APPEND environment SWIMSCOPE_PAYLOAD_HOST=$<TARGET_FILE:payload_host>)
@@ -113,6 +117,13 @@ foreach(case ${cases})
   separate_arguments(arguments UNIX_COMMAND ${case})
   add_case(${arguments})
 endforeach()
+
+add_test(NAME interop.pkexec CONFIGURATIONS pkexec
+  COMMAND unshare --net --mount --pid --fork --kill-child --mount-proc
+    ${SWIMSCOPE_PYTHON} -m unittest pkexec_capture
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(interop.pkexec PROPERTIES
+  LABELS "pkexec;realtime" TIMEOUT 300 ENVIRONMENT "${environment}")
 
 add_test(NAME interop.soak CONFIGURATIONS full
   COMMAND ${SWIMSCOPE_PYTHON} -m unittest soak

@@ -180,6 +180,9 @@ public:
         socket->start();
         return socket;
     }
+    base::Result<std::shared_ptr<PeerTraffic>> startCapture(std::vector<base::Endpoint>) override {
+        return base::Error{base::verbatim("The simulator has no capture")};
+    }
     std::vector<base::IpAddress> interfaces() const override {
         const auto loopback = base::IpAddress::v4(127, 0, 0, 1);
         return m_ip ? std::vector{*m_ip, loopback} : std::vector{loopback};

@@ -15,6 +15,8 @@
 
 namespace swimscope::session {
 
+class PeerTraffic;
+
 /// The bound sockets of the poller or the local node; see net::Driver. Whenever network input or a
 /// timer has reached the state machine, the owner of the LiveEngine calls LiveEngine::drain(). It
 /// never does so from inside a method of this class. The destructor closes the sockets.
@@ -66,6 +68,10 @@ public:
     /// Returns a started transport on which `machine` can only open TCP connections and resolve
     /// names. Its traffic is not captured.
     virtual std::unique_ptr<Transport> openClientTransport(io::StateMachine& machine) = 0;
+    /// Starts to capture the traffic of `addresses` without blocking; see
+    /// PeerTraffic::startTcpdump().
+    virtual base::Result<std::shared_ptr<PeerTraffic>> startCapture(
+        std::vector<base::Endpoint> addresses) = 0;
     /// Returns the addresses of all interfaces that are up.
     virtual std::vector<base::IpAddress> interfaces() const = 0;
     /// Returns the source address of the route to `peer`, or nullopt if there is no route.

@@ -18,21 +18,44 @@ base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::readPipe(const std::stri
                          "a connection.")};
     }
     auto traffic = std::make_shared<PeerTraffic>();
-    try {
-        traffic->m_reader = platform::startThreadWithoutSignals([path, self = traffic.get()] {
-            base::Status result = capture::readPcap(path, *self);
-            const std::lock_guard lock(self->m_mutex);
-            self->m_batch.end = std::move(result);
-        });
-    } catch (const std::system_error& error) {
-        return base::Error{
-            base::phrase("Cannot start the session: {0}", std::string(error.what()))};
+    const base::Status status = traffic->startReader(
+        [path, self = traffic.get()] { return capture::readPcap(path, *self); });
+    if (!status) {
+        return base::Error{status.error()};
     }
     return traffic;
 }
 
+base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::startTcpdump(
+    std::vector<base::Endpoint> addresses) {
+    auto traffic = std::make_shared<PeerTraffic>();
+    traffic->m_batch.isStarting = true;
+    const base::Status status =
+        traffic->startReader([addresses = std::move(addresses), self = traffic.get()] {
+            return runTcpdump(addresses, *self);
+        });
+    if (!status) {
+        return base::Error{status.error()};
+    }
+    return traffic;
+}
+
+base::Status PeerTraffic::startReader(std::function<base::Status()> read) {
+    try {
+        m_reader = platform::startThreadWithoutSignals([this, read = std::move(read)] {
+            base::Status result = read();
+            const std::lock_guard lock(m_mutex);
+            m_batch.end = std::move(result);
+        });
+    } catch (const std::system_error& error) {
+        return base::Error{
+            base::phrase("Cannot start the capture: {0}", std::string(error.what()))};
+    }
+    return {};
+}
+
 PeerTraffic::~PeerTraffic() {
-    m_isStopping = true;
+    stop();
     if (m_reader.joinable()) {
         m_reader.join();
     }
@@ -46,6 +69,16 @@ void PeerTraffic::add(const base::Endpoint& from, const base::Endpoint& to, base
 void PeerTraffic::addNotice(base::Phrase text) {
     const std::lock_guard lock(m_mutex);
     m_batch.notices.push_back(std::move(text));
+}
+
+void PeerTraffic::handleStart() {
+    const std::lock_guard lock(m_mutex);
+    m_batch.isStarting = false;
+}
+
+void PeerTraffic::handleDropped(std::uint64_t count) {
+    const std::lock_guard lock(m_mutex);
+    m_batch.dropped += count;
 }
 
 void PeerTraffic::handlePayload(const capture::TransportPayload& payload) {
@@ -68,7 +101,9 @@ bool PeerTraffic::handleProgress(const capture::ReadProgress& progress) {
 PeerTraffic::Batch PeerTraffic::take() {
     const std::lock_guard lock(m_mutex);
     m_bytes = 0;
-    return std::exchange(m_batch, {.lacksFragments = m_batch.lacksFragments, .end = m_batch.end});
+    return std::exchange(m_batch, {.lacksFragments = m_batch.lacksFragments,
+                                   .isStarting = m_batch.isStarting,
+                                   .end = m_batch.end});
 }
 
 }  // namespace swimscope::session

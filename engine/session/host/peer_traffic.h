@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -9,13 +10,13 @@
 #include <thread>
 #include <vector>
 
-#include "engine/capture/pcap/pcap_reader.h"
+#include "engine/session/host/tcpdump.h"
 
 namespace swimscope::session {
 
 /// Carries the packets between other nodes to one session at a time, from the demo cluster's
-/// thread or from a pipe. The producer never waits. Thread-safe.
-class PeerTraffic final : private capture::PayloadSink {
+/// thread, a pipe or tcpdump. The producer never waits. Thread-safe.
+class PeerTraffic final : private TcpdumpSink {
 public:
     struct Payload {
         /// Lacks its bytes.
@@ -26,18 +27,28 @@ public:
         std::vector<Payload> payloads{};
         /// What the producer reports to the user, such as a fault of the demo.
         std::vector<base::Phrase> notices{};
-        /// Number of payloads beyond kMaxPeerTrafficBytes.
+        /// Number of payloads beyond kMaxPeerTrafficBytes, and of packets that the kernel has
+        /// dropped.
         std::uint64_t dropped = 0;
         /// True if a port filter has dropped IP fragments.
         bool lacksFragments = false;
-        /// Set in every batch once the pipe has ended, with the reason if it was an error.
+        /// True in every batch until tcpdump captures.
+        bool isStarting = false;
+        /// Set in every batch once the reader has ended, with the reason if it was an error.
         std::optional<base::Status> end{};
     };
 
     /// Starts a thread that reads a pcap stream from the FIFO `path`, or from standard input for
     /// "-". Fails if `path` is neither. The destructor waits for that thread, at most about 100 ms.
     static base::Result<std::shared_ptr<PeerTraffic>> readPipe(const std::string& path);
+    /// Starts a thread that calls runTcpdump(). The destructor waits for that thread, which takes
+    /// about 100 ms, or seconds if the helper does not exit.
+    static base::Result<std::shared_ptr<PeerTraffic>> startTcpdump(
+        std::vector<base::Endpoint> addresses);
     ~PeerTraffic() override;
+
+    /// Makes the reader end, without waiting for it. See Batch::end.
+    void stop() { m_isStopping = true; }
 
     /// Appends a UDP packet with the current time.
     void add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes);
@@ -45,6 +56,9 @@ public:
     Batch take();
 
 private:
+    base::Status startReader(std::function<base::Status()> read);
+    void handleStart() override;
+    void handleDropped(std::uint64_t count) override;
     void handlePayload(const capture::TransportPayload& payload) override;
     bool handleProgress(const capture::ReadProgress& progress) override;
 

@@ -595,8 +595,16 @@ void CommandRunner::operator()(const WatchCommand& watch) {
     }
 }
 
-void CommandRunner::operator()(const CaptureCommand&) {
-    reply(false, base::phrase("Cannot start a capture in this session"));
+void CommandRunner::operator()(const CaptureCommand& command) {
+    const base::Status status =
+        command.isEnabled ? m_peerCapture.start() : m_peerCapture.stop(m_now);
+    if (!status) {
+        reply(false, status.error());
+    } else if (command.isEnabled) {
+        reply(true, base::phrase("Starting the capture"));
+    } else {
+        reply(true, base::phrase("Stopped the capture"));
+    }
 }
 
 void CommandRunner::operator()(const RefreshCommand&) {

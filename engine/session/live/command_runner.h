@@ -10,6 +10,7 @@
 #include "engine/session/live/join/key_change.h"
 #include "engine/session/live/local_node_sampler.h"
 #include "engine/session/live/mode_machine.h"
+#include "engine/session/live/peer_capture.h"
 
 namespace swimscope::session {
 
@@ -19,12 +20,14 @@ namespace swimscope::session {
 class CommandRunner {
 public:
     CommandRunner(CurrentSettings& settings, Environment& environment, ClusterMonitor& monitor,
-                  ModeMachine& modes, LocalNodeSampler& sampler, EventOutbox& outbox)
+                  ModeMachine& modes, LocalNodeSampler& sampler, PeerCapture& peerCapture,
+                  EventOutbox& outbox)
         : m_settings(settings),
           m_environment(environment),
           m_monitor(monitor),
           m_modes(modes),
           m_sampler(sampler),
+          m_peerCapture(peerCapture),
           m_outbox(outbox) {}
 
     void run(base::Instant now, swim::CommandId id, SessionCommand command);
@@ -49,7 +52,7 @@ public:
     void operator()(const SetPollingCommand& set);
     void operator()(const RefreshCommand&);
     void operator()(const ApproveCommand&);
-    void operator()(const CaptureCommand&);
+    void operator()(const CaptureCommand& command);
     void operator()(const WatchCommand& watch);
     void operator()(const poller::PollerCommand& command);
 
@@ -87,6 +90,7 @@ private:
     ClusterMonitor& m_monitor;
     ModeMachine& m_modes;
     LocalNodeSampler& m_sampler;
+    PeerCapture& m_peerCapture;
     EventOutbox& m_outbox;
     /// The command that is being executed.
     base::Instant m_now{};

@@ -10,6 +10,7 @@
 #include "engine/platform/process.h"
 #include "engine/session/host/address_choice.h"
 #include "engine/session/host/entropy.h"
+#include "engine/session/host/peer_traffic.h"
 #include "engine/session/live/fallback_ping_responder.h"
 
 namespace swimscope::session {
@@ -47,14 +48,12 @@ public:
                     [this](capture::Packet& packet) {
                         return m_engine.inspectPacket(m_loop.now(), packet);
                     },
-                    m_engine.inspectsAllDatagrams()});
+                    [this] { return m_engine.inspectsAllDatagrams(); }});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
-        if (m_engine.inspectsAllDatagrams()) {
-            m_driver->setConnectHandler([this](const base::Endpoint& source) {
-                m_engine.addOwnConnection(m_loop.now(), source);
-            });
-        }
+        m_driver->setConnectHandler([this](const base::Endpoint& source) {
+            m_engine.addOwnConnection(m_loop.now(), source);
+        });
     }
     void start() override { m_driver->start(); }
     void flush() override { m_driver->flush(); }
@@ -209,6 +208,11 @@ std::unique_ptr<Transport> LiveDriver::openClientTransport(io::StateMachine& mac
     transport->attach(machine, /*security=*/{}, /*involvesPoller=*/{});
     transport->start();
     return transport;
+}
+
+base::Result<std::shared_ptr<PeerTraffic>> LiveDriver::startCapture(
+    std::vector<base::Endpoint> addresses) {
+    return PeerTraffic::startTcpdump(std::move(addresses));
 }
 
 std::vector<base::IpAddress> LiveDriver::interfaces() const {

@@ -37,6 +37,8 @@ private:
     base::Result<std::unique_ptr<Transport>> openTransport(
         std::span<const base::Endpoint> listen) override;
     std::unique_ptr<Transport> openClientTransport(io::StateMachine& machine) override;
+    base::Result<std::shared_ptr<PeerTraffic>> startCapture(
+        std::vector<base::Endpoint> addresses) override;
     std::vector<base::IpAddress> interfaces() const override;
     std::optional<base::IpAddress> findRoute(const base::IpAddress& peer) const override;
     ClockReading clocksAt(base::Instant now) const override;

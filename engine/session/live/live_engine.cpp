@@ -13,14 +13,10 @@ LiveEngine::LiveEngine(base::Instant now, SessionConfig config, Environment& env
       m_outbox(environment),
       m_monitor(now, m_settings, environment, m_outbox),
       m_modes(m_settings, environment, m_monitor, m_outbox),
-      m_commands(m_settings, environment, m_monitor, m_modes, m_sampler, m_outbox),
+      m_peerCapture(m_settings.config(), environment, m_monitor, m_modes, m_outbox),
+      m_commands(m_settings, environment, m_monitor, m_modes, m_sampler, m_peerCapture, m_outbox),
       m_keys(m_settings, m_monitor, m_modes, m_outbox),
-      m_clocks(environment.clocksAt(now)) {
-    const SessionContext& context = m_settings.config().context;
-    if (context.peerTraffic && context.packets) {
-        m_peerCapture.emplace(m_settings.config(), environment, m_monitor, m_modes, m_outbox);
-    }
-}
+      m_clocks(environment.clocksAt(now)) {}
 
 base::Status LiveEngine::bind() {
     const base::Status status = m_modes.bind();
@@ -29,6 +25,7 @@ base::Status LiveEngine::bind() {
 
 void LiveEngine::start(base::Instant now) {
     m_outbox.setTime(now);
+    m_peerCapture.startFromContext();
     m_modes.start(now);
     m_monitor.start(now);
     drain(now);
@@ -59,6 +56,7 @@ void LiveEngine::setPods(base::Instant now, const diagnosis::PodsListed& pods) {
 void LiveEngine::finish(base::Instant now) {
     m_outbox.setTime(now);
     checkForSuspend(now);
+    m_peerCapture.finish();
     m_modes.finish(now);
     drain(now);
 }
@@ -83,24 +81,23 @@ void LiveEngine::drain(base::Instant now) {
 }
 
 bool LiveEngine::inspectPacket(base::Instant now, capture::Packet& packet) {
-    if (m_peerCapture) {
-        return m_peerCapture->inspectOwnPacket(now, packet);
+    if (m_peerCapture.isRunning()) {
+        return m_peerCapture.inspectOwnPacket(now, packet);
     }
     m_outbox.tagger().tag(now, packet);
     return true;
 }
 
 void LiveEngine::addOwnConnection(base::Instant now, const base::Endpoint& source) {
-    m_peerCapture->addOwnConnection(now, source);
+    m_peerCapture.addOwnConnection(now, source);
 }
 
 base::Instant LiveEngine::deadline() const {
-    return std::min({m_nextTick, m_modes.deadline().value_or(m_nextTick),
-                     m_monitor.deadline().value_or(m_nextTick),
-                     m_sampler.deadline().value_or(m_nextTick),
-                     m_outbox.deadline().value_or(m_nextTick),
-                     m_peerCapture ? m_peerCapture->deadline() : m_nextTick,
-                     m_outbox.recipients().deadline().value_or(m_nextTick)});
+    return std::min(
+        {m_nextTick, m_modes.deadline().value_or(m_nextTick),
+         m_monitor.deadline().value_or(m_nextTick), m_sampler.deadline().value_or(m_nextTick),
+         m_outbox.deadline().value_or(m_nextTick), m_peerCapture.deadline().value_or(m_nextTick),
+         m_outbox.recipients().deadline().value_or(m_nextTick)});
 }
 
 void LiveEngine::expire(base::Instant now) {
@@ -116,8 +113,8 @@ void LiveEngine::expire(base::Instant now) {
         m_outbox.flush();
         drain(now);
     }
-    if (m_peerCapture && isDue(m_peerCapture->deadline())) {
-        m_peerCapture->expire(now);
+    if (isDue(m_peerCapture.deadline())) {
+        m_peerCapture.expire(now);
     }
     if (isDue(m_modes.deadline())) {
         m_modes.expire(now);

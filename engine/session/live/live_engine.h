@@ -45,8 +45,8 @@ public:
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     /// See capture::Tap::Sources::inspect. A transport may call this during any other input.
     bool inspectPacket(base::Instant now, capture::Packet& packet);
-    bool inspectsAllDatagrams() const { return m_peerCapture.has_value(); }
-    /// Reports the source of an outbound TCP connection. Requires inspectsAllDatagrams().
+    bool inspectsAllDatagrams() const { return m_peerCapture.isRunning(); }
+    /// Reports the source of an outbound TCP connection.
     void addOwnConnection(base::Instant now, const base::Endpoint& source);
 
     bool hasEnded() const { return m_modes.hasEnded(); }
@@ -67,10 +67,10 @@ private:
     ClusterMonitor m_monitor;
     ModeMachine m_modes;
     LocalNodeSampler m_sampler{m_modes, m_outbox};
+    PeerCapture m_peerCapture;
     CommandRunner m_commands;
     KeyReloader m_keys;
     ClockJumpDetector m_clocks;
-    std::optional<PeerCapture> m_peerCapture;
     base::Instant m_nextTick{};
     /// Time of the last command or non-routine node event, and of the last periodic work.
     base::Instant m_lastActivity{};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/capture/packet_description.h"
 #include "engine/capture/packet_kind.h"
 #include "engine/capture/packet_queue.h"
 #include "engine/diagnosis/status/cluster_status.h"
@@ -14,6 +15,13 @@
 namespace swimscope::session {
 
 namespace {
+
+/// Minimum time between two states that differ only in their numbers.
+constexpr base::Duration kCaptureReportInterval = std::chrono::seconds(1);
+
+base::Endpoint findCapturedAddress(const diagnosis::MemberStatus& member) {
+    return {member.address().ip.unmapped(), member.address().port};
+}
 
 /// Returns the body of the first message of this type, or an empty view.
 base::BytesView findMessageBody(const capture::Packet& packet, wire::MessageType type) {
@@ -32,24 +40,177 @@ bool isDeadOrLeftMember(const diagnosis::MemberStatus& member) {
 
 }  // namespace
 
-PeerCapture::PeerCapture(const SessionConfig& config, const Environment& environment,
-                         ClusterMonitor& monitor, ModeMachine& modes, EventOutbox& outbox)
-    : m_config(config),
-      m_environment(environment),
-      m_monitor(monitor),
-      m_modes(modes),
-      m_outbox(outbox) {
-    outbox.messages().setCluster(
+void PeerCapture::startFromContext() {
+    if (m_config.context.peerTraffic && m_config.context.packets) {
+        m_traffic = m_config.context.peerTraffic;
+        beginPaths();
+    }
+}
+
+base::Status PeerCapture::start() {
+    if (m_config.context.peerTraffic && m_traffic) {
+        return base::Error{base::phrase("Cannot start a capture: the session already has one")};
+    }
+    if (!m_config.context.packets) {
+        return base::Error{base::phrase("Cannot start a capture in this session")};
+    }
+    if (m_traffic) {
+        return {};
+    }
+    std::set<base::Endpoint> filter = selectAddresses();
+    if (filter.empty()) {
+        return base::Error{
+            base::phrase("Cannot capture: no node is known yet. Check the connection.")};
+    }
+    auto traffic = m_environment.startCapture({filter.begin(), filter.end()});
+    if (!traffic) {
+        return base::Error{traffic.error()};
+    }
+    m_traffic = *std::move(traffic);
+    m_facts = {.filter = std::move(filter)};
+    m_statusTime.reset();
+    m_outbox.messages().broadcasts() = {};
+    m_state = {.kind = Kind::Starting, .canStop = true};
+    return {};
+}
+
+base::Status PeerCapture::stop(base::Instant now) {
+    if (!m_traffic) {
+        return {};
+    }
+    if (!m_state.canStop) {
+        return base::Error{base::phrase("Cannot stop a capture that the session has not started")};
+    }
+    takeTraffic(now);
+    endCapture(now, {});
+    return {};
+}
+
+void PeerCapture::finish() {
+    if (m_state.canStop) {
+        m_traffic->stop();
+    }
+}
+
+std::set<base::Endpoint> PeerCapture::selectAddresses() const {
+    std::set<base::Endpoint> addresses;
+    // A dead node is included if there is room, because it usually restarts at its address.
+    for (const bool isLive : {true, false}) {
+        for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+            const base::Endpoint address = findCapturedAddress(member);
+            const bool isValid = (address.ip.isV4() || address.ip.isV6()) && address.port != 0;
+            if (isValid && isDeadOrLeftMember(member) != isLive &&
+                addresses.size() < kMaxCapturedNodes) {
+                addresses.insert(address);
+            }
+        }
+    }
+    return addresses;
+}
+
+void PeerCapture::beginPaths() {
+    m_state.kind = Kind::Running;
+    m_outbox.messages().setCluster(
         {[this](const base::Endpoint& address) { return findName(address); },
          [this](const base::Endpoint&, base::WallTime time) { return listNodes(time); },
          [this] { return findCaveat(); }});
+}
+
+void PeerCapture::endPaths(base::Instant now) {
+    capture::MessageTracker& messages = m_outbox.messages();
+    // A record with a path needs the cluster until it is closed and reported.
+    if (!messages.seesTransmissions() || m_outbox.recipients().hasPendingMessages()) {
+        return;
+    }
+    messages.expire(now + 2 * capture::kCopyWindow);
+    m_outbox.flush();
+    messages.setCluster({});
+    m_liveNodes.clear();
+    m_linkTests.clear();
+}
+
+void PeerCapture::endCapture(base::Instant now, base::Phrase error) {
+    if (m_state.canStop) {
+        m_traffic->stop();
+        m_stopping.push_back(m_traffic);
+    }
+    m_traffic.reset();
+    // The local node's packets are more recent than the last ones of the capture.
+    if (m_modes.localNode()) {
+        m_outbox.messages().broadcasts().addGap();
+    }
+    m_state.kind = Kind::Off;
+    m_state.canStop = false;
+    m_state.error = std::move(error);
+    endPaths(now);
+    reportState(now);
+}
+
+void PeerCapture::handleEnd(base::Instant now) {
+    const base::Status& end = *m_facts.end;
+    if (m_state.canStop) {
+        endCapture(now, end ? base::Phrase() : end.error().phrase());
+        return;
+    }
+    const base::Phrase text =
+        end ? base::phrase(
+                  "The capture has ended. The session continues without the packets "
+                  "between other nodes.")
+            : base::phrase(
+                  "Cannot read the capture: {0}. The session continues without the "
+                  "packets between other nodes.",
+                  end.error().phrase());
+    endCapture(now, text);
+    m_outbox.notify(events::SessionNotice::Severity::Warning, text);
+}
+
+std::vector<std::string> PeerCapture::listUncoveredNodes() const {
+    std::vector<std::string> nodes;
+    if (m_facts.filter.empty()) {
+        return nodes;
+    }
+    for (const diagnosis::MemberStatus& member : m_monitor.status().members) {
+        const base::Endpoint address = findCapturedAddress(member);
+        // The tap supplies the packets of the local node.
+        if (!isDeadOrLeftMember(member) && !m_facts.filter.contains(address) &&
+            !m_ownSockets.isListener(address)) {
+            nodes.emplace_back(member.name());
+        }
+    }
+    return nodes;
+}
+
+void PeerCapture::reportState(base::Instant now) {
+    const bool isPipe = m_facts.filter.empty() && !m_config.settings.isDemo();
+    if (!isPipe) {
+        m_state.droppedCount = m_facts.droppedCount;
+    }
+    m_state.broadcasts = m_outbox.messages().broadcasts().result();
+    const bool isDue = now >= m_nextReport || m_state.kind != m_reportedState.kind ||
+                       m_state.uncoveredNodes != m_reportedState.uncoveredNodes;
+    if (m_state != m_reportedState && (isDue || !isRunning())) {
+        m_nextReport = now + kCaptureReportInterval;
+        m_reportedState = m_state;
+        m_outbox.report(m_state);
+    }
+}
+
+void PeerCapture::addGap() {
+    m_facts.hasGaps = true;
+    m_outbox.messages().broadcasts().addGap();
+}
+
+void PeerCapture::addOwnConnection(base::Instant now, const base::Endpoint& source) {
+    if (m_traffic) {
+        m_ownSockets.addConnection(now, source);
+    }
 }
 
 bool PeerCapture::inspectOwnPacket(base::Instant now, capture::Packet& packet) {
     // The waiting packets are older, and can include the cause of this one.
     takeTraffic(now);
     m_outbox.tagger().tag(now, packet);
-    if (packet.isTcp || m_end) {
+    if (packet.isTcp || m_facts.end) {
         return true;
     }
     if (m_ownSockets.isListener(packet.peer())) {
@@ -59,7 +220,9 @@ bool PeerCapture::inspectOwnPacket(base::Instant now, capture::Packet& packet) {
     if (packet.isOutgoing() && packet.isMeasurement) {
         recordLinkTest(packet);
     }
-    if (packet.isOutgoing() || m_modes.localNode()) {
+    // The probes of the poller would make it a node of the broadcast check.
+    if (m_modes.localNode() ||
+        (packet.isOutgoing() && !capture::listUserPayloads(packet).empty())) {
         m_outbox.messages().addPacket(now, packet);
     }
     return true;
@@ -85,7 +248,7 @@ void PeerCapture::updateNodes() {
     m_names.clear();
     std::vector<std::string> liveNodes;
     for (const diagnosis::MemberStatus& member : status.members) {
-        const base::Endpoint address{member.address().ip.unmapped(), member.address().port};
+        const base::Endpoint address = findCapturedAddress(member);
         m_decoder.addAddress(address, m_config.settings.label);
         // A node can restart at its address under another name.
         if (isDeadOrLeftMember(member)) {
@@ -95,6 +258,7 @@ void PeerCapture::updateNodes() {
             liveNodes.emplace_back(member.name());
         }
     }
+    m_state.uncoveredNodes = listUncoveredNodes();
     std::ranges::sort(liveNodes);
     if (liveNodes != *m_currentLiveNodes) {
         m_currentLiveNodes = std::make_shared<std::vector<std::string>>(std::move(liveNodes));
@@ -112,7 +276,10 @@ void PeerCapture::updateKeys() {
 void PeerCapture::takeTraffic(base::Instant now) {
     updateOwnSockets(now);
     updateNodes();
-    PeerTraffic::Batch batch = m_config.context.peerTraffic->take();
+    PeerTraffic::Batch batch = m_traffic->take();
+    if (!isRunning() && !batch.isStarting) {
+        beginPaths();
+    }
     for (const base::Phrase& text : batch.notices) {
         m_outbox.notify(events::SessionNotice::Severity::Info, text);
     }
@@ -122,26 +289,34 @@ void PeerCapture::takeTraffic(base::Instant now) {
     for (PeerTraffic::Payload& payload : batch.payloads) {
         payload.header.bytes = payload.bytes;
         addPayload(now, payload.header);
+        if (m_facts.lossReportedAt && payload.header.time > *m_facts.lossReportedAt) {
+            m_facts.lossReportedAt.reset();
+            addGap();
+        }
     }
     if (batch.dropped > 0) {
         m_config.context.packets->addDropped(batch.dropped);
-        m_droppedCount += batch.dropped;
+        m_facts.droppedCount += batch.dropped;
+        // Packets from before the loss can still be buffered, so the gap lasts until they are read.
+        m_facts.lossReportedAt = m_environment.clocksAt(now).wall;
     }
-    if (batch.lacksFragments) {
-        m_hasGaps = true;
+    if (m_facts.lossReportedAt || batch.lacksFragments) {
+        addGap();
     }
-    m_end = std::move(batch.end);
+    if (!m_state.uncoveredNodes.empty()) {
+        m_outbox.messages().broadcasts().addGap();
+    }
+    m_facts.end = std::move(batch.end);
 }
 
 void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload& payload) {
-    using Kind = capture::TransportPayload::Kind;
     using Verdict = capture::GossipDecoder::Verdict;
     const bool isListed = m_names.contains(payload.from) || m_names.contains(payload.to);
     if (m_ownSockets.isOwnTraffic(payload) || !(isListed || m_config.settings.isDemo())) {
         return;
     }
     if (payload.cutAt) {
-        m_hasGaps = true;
+        addGap();
         return;
     }
     capture::GossipDecoder::Result result = m_decoder.decode(payload);
@@ -149,13 +324,14 @@ void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload&
     if (packet.parts.empty()) {
         return;
     }
-    m_hasPeerPackets = true;
-    m_commonHosts.add(packet.from.ip, packet.to.ip);
+    m_facts.hasPeerPackets = true;
+    m_facts.commonHosts.add(packet.from.ip, packet.to.ip);
     if (result.verdict == Verdict::Undecryptable) {
-        m_hasGaps = true;
+        addGap();
     }
     if (packet.isTcp) {
-        base::Endpoint& dialer = payload.kind == Kind::TcpRequest ? packet.from : packet.to;
+        const bool isRequest = payload.kind == capture::TransportPayload::Kind::TcpRequest;
+        base::Endpoint& dialer = isRequest ? packet.from : packet.to;
         dialer = findDialer(dialer);
         packet.messageIds = m_outbox.messages().addPacket(now, packet);
         capture::truncateTcpMessage(packet);
@@ -219,21 +395,27 @@ bool PeerCapture::matchLinkTest(const capture::Packet& packet) {
 
 void PeerCapture::expire(base::Instant now) {
     m_nextUpdate = now + kPeerTrafficInterval;
-    takeTraffic(now);
+    std::erase_if(m_stopping, [](const auto& traffic) { return traffic->take().end.has_value(); });
+    if (m_traffic) {
+        takeTraffic(now);
+    }
+    if (m_traffic && m_facts.end) {
+        handleEnd(now);
+    } else if (!m_traffic) {
+        endPaths(now);
+    }
     m_ownSockets.expire(now);
     while (m_liveNodes.size() > kMaxTaggedMessages) {
         m_liveNodes.erase(m_liveNodes.begin());
     }
-    if (m_end && !m_hasReportedEnd) {
-        m_hasReportedEnd = true;
-        m_outbox.notify(events::SessionNotice::Severity::Warning,
-                        *m_end
-                            ? base::phrase("The capture has ended. The session continues without "
-                                           "the packets between other nodes.")
-                            : base::phrase("Cannot read the capture: {0}. The session continues "
-                                           "without the packets between other nodes.",
-                                           m_end->error().phrase()));
+    reportState(now);
+}
+
+std::optional<base::Instant> PeerCapture::deadline() const {
+    if (m_traffic || !m_stopping.empty() || m_outbox.messages().seesTransmissions()) {
+        return m_nextUpdate;
     }
+    return std::nullopt;
 }
 
 std::string PeerCapture::findName(const base::Endpoint& address) const {
@@ -256,22 +438,26 @@ base::Phrase PeerCapture::findCaveat() const {
     if (m_config.settings.isDemo()) {
         return findDemoCaveat();
     }
-    if (m_end) {
+    if (!isRunning()) {
         return base::phrase("The capture has ended");
     }
-    if (!m_hasPeerPackets) {
+    if (!m_state.uncoveredNodes.empty()) {
+        return base::phrase("The capture does not cover {0}",
+                            base::formatList(m_state.uncoveredNodes));
+    }
+    if (!m_facts.hasPeerPackets) {
         return base::phrase("The capture has no packets between other nodes");
     }
-    if (const std::optional<std::string> host = m_commonHosts.findOnlyHost()) {
+    if (const std::optional<std::string> host = m_facts.commonHosts.findOnlyHost()) {
         return base::phrase("The capture has only the traffic of {0}", *host);
     }
-    if (m_droppedCount > 0) {
-        return base::counted(m_droppedCount,
+    if (m_facts.droppedCount > 0) {
+        return base::counted(m_facts.droppedCount,
                              "{0} packet of the capture arrived too fast and was dropped",
                              "{0} packets of the capture arrived too fast and were dropped");
     }
-    return m_hasGaps ? base::phrase("Some packets of the capture could not be decoded")
-                     : base::Phrase();
+    return m_facts.hasGaps ? base::phrase("Some packets of the capture could not be decoded")
+                           : base::Phrase();
 }
 
 base::Phrase PeerCapture::findDemoCaveat() const {

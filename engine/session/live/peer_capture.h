@@ -3,19 +3,22 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "engine/capture/file/common_hosts.h"
 #include "engine/capture/file/gossip_decoder.h"
+#include "engine/events/capture_state.h"
 #include "engine/session/live/mode_machine.h"
 #include "engine/session/live/own_sockets.h"
 
 namespace swimscope::session {
 
 /// Merges the packets between other nodes with the session's own, and adds the path of each message
-/// to its record.
+/// to its record. The packets come from SessionContext::peerTraffic, or from tcpdump between
+/// start() and stop(). Reports events::CaptureState.
 ///
 ///  - A packet from or to the session comes from the session's tap, and any other from PeerTraffic,
 ///    so each packet appears once. Paths continue while the packet queue is disabled.
@@ -28,22 +31,60 @@ namespace swimscope::session {
 /// Use only on the engine thread.
 class PeerCapture {
 public:
-    /// Requires SessionContext::packets and peerTraffic. All references must outlive the object.
-    PeerCapture(const SessionConfig& config, const Environment& environment,
-                ClusterMonitor& monitor, ModeMachine& modes, EventOutbox& outbox);
+    /// All references must outlive the object.
+    PeerCapture(const SessionConfig& config, Environment& environment, ClusterMonitor& monitor,
+                ModeMachine& modes, EventOutbox& outbox)
+        : m_config(config),
+          m_environment(environment),
+          m_monitor(monitor),
+          m_modes(modes),
+          m_outbox(outbox) {}
     PeerCapture(const PeerCapture&) = delete;
 
-    /// Tags a packet of the session; see capture::Tap::Sources::inspect.
+    /// Follows SessionContext::peerTraffic, if that is set.
+    void startFromContext();
+    /// Starts tcpdump for the listed nodes. Its later failure is reported only in the state.
+    base::Status start();
+    /// Ends the capture that start() has begun, if there is one. Does not wait for tcpdump.
+    base::Status stop(base::Instant now);
+    /// Makes tcpdump exit while the session ends, so that the destructor need not wait for it.
+    void finish();
+    bool isRunning() const { return m_state.kind == Kind::Running; }
+
+    /// Tags a packet of the session; see capture::Tap::Sources::inspect. Requires isRunning().
     bool inspectOwnPacket(base::Instant now, capture::Packet& packet);
-    void addOwnConnection(base::Instant now, const base::Endpoint& source) {
-        m_ownSockets.addConnection(now, source);
-    }
+    void addOwnConnection(base::Instant now, const base::Endpoint& source);
     void expire(base::Instant now);
-    base::Instant deadline() const { return m_nextUpdate; }
+    /// Returns nullopt without a capture.
+    std::optional<base::Instant> deadline() const;
 
 private:
     using SortedNames = std::shared_ptr<const std::vector<std::string>>;
 
+    using Kind = events::CaptureState::Kind;
+
+    /// What is known about the current or the last capture.
+    struct Facts {
+        /// The addresses that the filter admits. Empty for a pipe and the demo.
+        std::set<base::Endpoint> filter{};
+        capture::CommonHosts commonHosts{};
+        bool hasPeerPackets = false;
+        bool hasGaps = false;
+        std::uint64_t droppedCount = 0;
+        /// When the last loss was reported. Unset once the capture has delivered a later packet.
+        std::optional<base::WallTime> lossReportedAt{};
+        std::optional<base::Status> end{};
+    };
+
+    std::set<base::Endpoint> selectAddresses() const;
+    void beginPaths();
+    /// Closes the records with a path, unless a message of the session is pending.
+    void endPaths(base::Instant now);
+    void endCapture(base::Instant now, base::Phrase error);
+    void handleEnd(base::Instant now);
+    std::vector<std::string> listUncoveredNodes() const;
+    void reportState(base::Instant now);
+    void addGap();
     void updateOwnSockets(base::Instant now);
     void updateNodes();
     void updateKeys();
@@ -60,7 +101,7 @@ private:
     base::Phrase findDemoCaveat() const;
 
     const SessionConfig& m_config;
-    const Environment& m_environment;
+    Environment& m_environment;
     ClusterMonitor& m_monitor;
     ModeMachine& m_modes;
     EventOutbox& m_outbox;
@@ -83,13 +124,14 @@ private:
     std::map<std::pair<base::Endpoint, base::Endpoint>, std::optional<std::uint32_t>> m_linkTests;
     base::Instant m_nextUpdate{};
 
-    // The facts for the caveat.
-    capture::CommonHosts m_commonHosts;
-    bool m_hasPeerPackets = false;
-    bool m_hasGaps = false;
-    std::uint64_t m_droppedCount = 0;
-    std::optional<base::Status> m_end;
-    bool m_hasReportedEnd = false;
+    /// Null while the state is Off.
+    std::shared_ptr<PeerTraffic> m_traffic;
+    /// Stopped captures whose destructor would still block.
+    std::vector<std::shared_ptr<PeerTraffic>> m_stopping;
+    Facts m_facts;
+    events::CaptureState m_state;
+    events::CaptureState m_reportedState;
+    base::Instant m_nextReport{};
 };
 
 }  // namespace swimscope::session

@@ -83,6 +83,7 @@ public:
     /// Returns the nodes that the caller must poll. Unless `canPoll`, the checks are skipped.
     std::vector<std::string> expire(base::Instant now, bool canPoll);
     std::optional<base::Instant> deadline() const;
+    bool hasPendingMessages() const { return !m_messages.empty(); }
 
 private:
     struct Recipient {

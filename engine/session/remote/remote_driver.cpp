@@ -390,6 +390,13 @@ void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
         }
         return;
     }
+    if (std::holds_alternative<CaptureCommand>(command)) {
+        reply(id, false,
+              base::phrase("Cannot capture in a remote or attached session. Run tcpdump on the "
+                           "host of a node, and open its file."));
+        deliverEvents();
+        return;
+    }
     if (!canRunRemotely(command)) {
         reply(id, false, base::phrase("Cannot run this command on a remote host"));
         deliverEvents();

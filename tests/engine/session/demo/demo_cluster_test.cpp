@@ -130,6 +130,15 @@ protected:
     int roundTripCount = 0;
 };
 
+TEST_F(DemoClusterTest, ItsCaptureCanNeitherBeStoppedNorReplaced) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    EXPECT_FALSE(session->execute(CaptureCommand{.isEnabled = false}).ok);
+    EXPECT_FALSE(session->execute(CaptureCommand{}).ok);
+    EXPECT_TRUE(session->awaitEvent<events::CaptureState>([](const auto& state) {
+        return state.kind == events::CaptureState::Kind::Running && !state.canStop;
+    }));
+}
+
 TEST_F(DemoClusterTest, StartsAsOneClusterWithTags) {
     ASSERT_NO_FATAL_FAILURE(start());
     for (const diagnosis::Finding& finding : awaitAllAlive()->status->findings) {

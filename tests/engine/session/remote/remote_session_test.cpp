@@ -313,6 +313,17 @@ TEST(RemoteSession, SamplesTheLocalNodeAlsoAfterReconnection) {
     }));
 }
 
+TEST(RemoteSession, RefusesACapture) {
+    const RemoteHost host;
+    host.install();
+    SessionHarness peer(memberSettings("peer"));
+    SessionHarness session(host.route(observerSettings(addressOf(peer))));
+    ASSERT_TRUE(awaitAlive(session, 1));
+    const auto result = session.execute(CaptureCommand{});
+    EXPECT_FALSE(result.ok);
+    EXPECT_THAT(result.text.text(), HasSubstr("Run tcpdump on the host of a node"));
+}
+
 TEST(RemoteSession, StaysPausedAfterReconnection) {
     const RemoteHost host;
     host.install();
