@@ -9971,11 +9971,11 @@
         </message>
         <message>
             <source>tcpdump has ended. Restart the capture.</source>
-            <translation>tcpdump 已结束。请重新开始捕获。</translation>
+            <translation>tcpdump 已结束。请重新启动捕获。</translation>
         </message>
         <message>
             <source>tcpdump has ended ({0}). Restart the capture.</source>
-            <translation>tcpdump 已结束（{0}）。请重新开始捕获。</translation>
+            <translation>tcpdump 已结束（{0}）。请重新启动捕获。</translation>
         </message>
         <message>
             <source>Cannot capture: tcpdump is not installed. Install the package tcpdump.</source>
@@ -9983,15 +9983,15 @@
         </message>
         <message>
             <source>Cannot capture: the password dialog was dismissed. Restart the capture and enter an administrator&apos;s password.</source>
-            <translation>无法捕获：密码对话框已被取消。请重新开始捕获并输入管理员密码。</translation>
+            <translation>无法捕获：密码对话框已被取消。请重新启动捕获并输入管理员密码。</translation>
         </message>
         <message>
             <source>Cannot capture: no polkit agent is running to ask for a password. Run the polkit agent of your desktop.</source>
-            <translation>无法捕获：没有正在运行的 polkit 代理来询问密码。请运行桌面环境的 polkit 代理。</translation>
+            <translation>无法捕获：没有正在运行的 polkit agent 来询问密码。请运行桌面环境的 polkit agent。</translation>
         </message>
         <message>
             <source>Cannot capture: the authorization was refused. Restart the capture with an administrator&apos;s password.</source>
-            <translation>无法捕获：授权被拒绝。请使用管理员密码重新开始捕获。</translation>
+            <translation>无法捕获：授权被拒绝。请使用管理员密码重新启动捕获。</translation>
         </message>
         <message>
             <source>Cannot capture: {0}. Run tcpdump with sudo, and open its file.</source>
