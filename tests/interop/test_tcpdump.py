@@ -179,13 +179,15 @@ class FilterTest(TcpdumpCase):
     def test_other_traffic_is_not_admitted(self):
         self.set_small_mtu()
         output = Path(self.scratch, "capture")
-        command = [build_folder() / HELPER, "127.0.0.1", "7001", "127.0.0.2", "7002"]
+        command = [build_folder() / HELPER, "127.0.0.1", "7001", "127.0.0.2", "7002",
+                   "127.0.0.2", "7003", "127.0.0.2", "7005"]
         with output.open("wb") as file, subprocess.Popen(
                 command, stdin=subprocess.PIPE, stdout=file, stderr=subprocess.PIPE,
                 preexec_fn=enter_host(None)) as helper:
             next(line for line in helper.stderr if b"listening on" in line)
             with socket.socket(type=socket.SOCK_DGRAM) as sender:
                 sender.sendto(b"foreign port", ("127.0.0.1", 7002))
+                sender.sendto(b"foreign gap", ("127.0.0.2", 7004))
                 sender.sendto(b"foreign host", ("127.0.0.3", 7001))
                 sender.sendto(b"foreign fragments" * 300, ("127.0.0.3", 7001))
                 sender.sendto(b"gossip", ("127.0.0.2", 7002))
