@@ -343,7 +343,8 @@ void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload&
         m_outbox.messages().addPacket(now, packet);
     }
     capture::PacketQueue& queue = *m_config.context.packets;
-    if (queue.isEnabled() && queue.admit(now)) {
+    // The packet is already decoded, so the rate limit of the queue would save no time.
+    if (queue.isEnabled()) {
         queue.add(std::move(packet));
     }
 }
