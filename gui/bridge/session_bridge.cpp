@@ -71,6 +71,9 @@ std::shared_ptr<capture::PacketQueue> makePacketQueue(events::Capabilities::Pack
 
 /// Returns true if `command` neither acts on the cluster nor depends on what the pages show.
 bool isAllowedDuringReplay(const session::SessionCommand& command) {
+    if (const auto* capture = std::get_if<session::CaptureCommand>(&command)) {
+        return !capture->isEnabled;
+    }
     return std::holds_alternative<session::LeaveCommand>(command) ||
            std::holds_alternative<session::SetPollingCommand>(command);
 }
@@ -249,6 +252,7 @@ void SessionBridge::openFile(const ConnectionSettings& settings) {
 void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
     m_status.clock().stopAt(step.summary.until);
     applyFeed(step.records);
+    m_status.setBroadcasts(step.summary.broadcasts);
     m_packets.append({std::move(step.packets)}, m_models.findings.status());
     if (step.summary.isFinished) {
         m_packets.markEnded();

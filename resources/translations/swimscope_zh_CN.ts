@@ -10552,6 +10552,14 @@
             <source>Payload (Ctrl+Enter sends)</source>
             <translation>载荷（按 Ctrl+Enter 发送）</translation>
         </message>
+        <message>
+            <source>Use best effort to all nodes</source>
+            <translation>改用尽力而为发给所有节点</translation>
+        </message>
+        <message>
+            <source>Needs no join. NotifyMsg cannot tell such a message from a broadcast.</source>
+            <translation>无需加入。NotifyMsg 无法区分这种消息和广播。</translation>
+        </message>
     </context>
     <context>
         <name>ConsolePane</name>
@@ -13660,32 +13668,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>编辑并发送</translation>
         </message>
         <message>
-            <source>Copy command</source>
-            <translation>复制命令</translation>
-        </message>
-        <message>
             <source>From the host of %1 at %2</source>
             <translation>来自 %1 所在的主机，%2</translation>
         </message>
         <message>
-            <source>Trace later messages…</source>
-            <translation>追踪后续消息…</translation>
-        </message>
-        <message>
             <source>Save message…</source>
             <translation>保存消息…</translation>
-        </message>
-        <message>
-            <source>Trace later messages</source>
-            <translation>追踪后续消息</translation>
-        </message>
-        <message>
-            <source>Run this command on a host of the cluster</source>
-            <translation>请在集群的一台主机上运行此命令</translation>
-        </message>
-        <message>
-            <source>It opens a window that also sees the packets between the nodes, and so shows the path of each message.</source>
-            <translation>该命令会打开一个窗口，它也能看到节点之间的数据包，因此可以显示每条消息的路径。</translation>
         </message>
     </context>
     <context>
@@ -14919,6 +14907,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not connected to the remote host</source>
             <translation>未连接到远程主机</translation>
+        </message>
+        <message>
+            <source>This session already has the packets between the nodes</source>
+            <translation>此会话已能看到节点之间的数据包</translation>
+        </message>
+        <message>
+            <source>Not available in a remote session</source>
+            <translation>不适用于远程会话</translation>
         </message>
     </context>
     <context>
@@ -16269,6 +16265,10 @@ links down</source>
             <source>+%1 ms</source>
             <translation>+%1 毫秒</translation>
         </message>
+        <message>
+            <source>Lost broadcast · %1</source>
+            <translation>广播丢失 · %1</translation>
+        </message>
     </context>
     <context>
         <name>CellDetailsView</name>
@@ -16656,6 +16656,18 @@ links down</source>
             <source>Show all incidents</source>
             <translation>显示全部故障</translation>
         </message>
+        <message>
+            <source>Lost broadcasts</source>
+            <translation>广播丢失</translation>
+        </message>
+        <message>
+            <source>Show lost broadcasts</source>
+            <translation>显示丢失的广播</translation>
+        </message>
+        <message>
+            <source>%1.</source>
+            <translation>%1。</translation>
+        </message>
     </context>
     <context>
         <name>StateComparison</name>
@@ -16918,6 +16930,96 @@ links down</source>
         <message>
             <source>Cannot read %1: permission denied</source>
             <translation>无法读取 %1：权限不足</translation>
+        </message>
+    </context>
+    <context>
+        <name>CaptureOffer</name>
+        <message>
+            <source>Capture messages</source>
+            <translation>抓取消息</translation>
+        </message>
+    </context>
+    <context>
+        <name>LiveCaptureController</name>
+        <message>
+            <source>&amp;Capture messages</source>
+            <translation>抓取消息(&amp;C)</translation>
+        </message>
+        <message>
+            <source>Not connected</source>
+            <translation>未连接</translation>
+        </message>
+        <message>
+            <source>No running node is known</source>
+            <translation>没有已知的运行中节点</translation>
+        </message>
+        <message>
+            <source>A capture on a node&apos;s host shows its messages without joining.</source>
+            <translation>在节点所在的主机上抓包，无需加入即可看到它的消息。</translation>
+        </message>
+        <message>
+            <source>A capture on this host shows the messages of all nodes without joining.</source>
+            <translation>在本机抓包，无需加入即可看到所有节点的消息。</translation>
+        </message>
+        <message>
+            <source>A capture on this host shows the messages of %1 of %2 nodes without joining.</source>
+            <translation>在本机抓包，无需加入即可看到 %2 个节点中 %1 个的消息。</translation>
+        </message>
+        <message>
+            <source>Capture messages</source>
+            <translation>抓取消息</translation>
+        </message>
+        <message>
+            <source>Capture only this host&apos;s traffic?</source>
+            <translation>只抓取本机的流量？</translation>
+        </message>
+        <message>
+            <source>Swimscope found %1 of %2 nodes on this host or in its containers. The capture lacks the messages between other hosts, so it may be unable to check broadcasts.</source>
+            <translation>Swimscope 在本机或其容器中找到了 %2 个节点中的 %1 个。抓包缺少其他主机之间的消息，因此可能无法检查广播。</translation>
+        </message>
+        <message>
+            <source>Run this command on a node&apos;s host</source>
+            <translation>请在节点所在的主机上运行此命令</translation>
+        </message>
+        <message>
+            <source>Swimscope found no node on this host or in its containers. Stop the command with Ctrl+C, copy the file to this host, and open it with File &gt; Open.</source>
+            <translation>Swimscope 在本机或其容器中未找到节点。请用 Ctrl+C 停止该命令，将文件复制到本机，再通过“文件 &gt; 打开”打开。</translation>
+        </message>
+        <message>
+            <source>Copy command</source>
+            <translation>复制命令</translation>
+        </message>
+        <message>
+            <source>Starting the capture…</source>
+            <translation>正在启动抓包…</translation>
+        </message>
+        <message>
+            <source>Capturing</source>
+            <translation>正在抓包</translation>
+        </message>
+        <message>
+            <source>Capturing, %1 dropped</source>
+            <translation>正在抓包，已丢弃 %1 个</translation>
+        </message>
+        <message>
+            <source>%1 nodes</source>
+            <translation>%1 个节点</translation>
+        </message>
+        <message>
+            <source>The capture does not cover %1. Stop it and start it again.</source>
+            <translation>抓包未覆盖 %1。请停止后重新开始。</translation>
+        </message>
+        <message>
+            <source>Number of packets that the capture has dropped</source>
+            <translation>抓包丢弃的数据包数量</translation>
+        </message>
+        <message>
+            <source>The number of dropped packets is unknown</source>
+            <translation>丢弃的数据包数量未知</translation>
+        </message>
+        <message>
+            <source>Stop capture</source>
+            <translation>停止抓包</translation>
         </message>
     </context>
 </TS>

@@ -39,7 +39,7 @@ public:
     /// Returns true while a recording or a capture has replaced the latest session.
     bool isShowingFile() const;
     const RecentClusters& recents() const { return m_recents; }
-    const JoinPrompt& joinPrompt() const { return m_joinPrompt; }
+    JoinPrompt& joinPrompt() { return m_joinPrompt; }
 
     /// Starts a session. Returns an error message on failure, in which case a running session
     /// continues. A command that needs approval is such a failure. While another cluster is

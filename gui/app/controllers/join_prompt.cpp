@@ -47,7 +47,7 @@ void JoinPrompt::update() {
         return node && node->state() != MemberState::Dead && node->state() != MemberState::Left;
     };
     m_dialog = new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production,
-                              &m_window, isNameInUse);
+                              &m_window, isNameInUse, m_captureAction);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, &JoinPrompt::accept);
     connect(m_dialog, &QDialog::rejected, this, [this] {

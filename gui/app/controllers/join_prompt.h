@@ -22,6 +22,8 @@ public:
 
     /// Shows the waiting plan, or else the next one that precedes the join.
     void request();
+    /// Sets the action that the dialog offers instead of a join. It must outlive the dialogs.
+    void setCaptureAction(QAction& action) { m_captureAction = &action; }
     bool isOpen() const { return m_dialog && m_dialog->isVisible(); }
 
 Q_SIGNALS:
@@ -39,6 +41,7 @@ private:
     SessionBridge& m_bridge;
     const ClusterProfile& m_cluster;
     QWidget& m_window;
+    QAction* m_captureAction = nullptr;
     bool m_isRequested = false;
     QPointer<JoinDialog> m_dialog;
     /// The plan in the open dialog, or the accepted plan until the session withdraws it.

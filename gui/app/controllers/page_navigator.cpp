@@ -12,6 +12,7 @@
 #include "gui/pages/compare/compare_page.h"
 #include "gui/pages/connect/no_response_view.h"
 #include "gui/pages/console/console_pane.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/inspector/inspector.h"
@@ -116,6 +117,10 @@ void PageNavigator::connectPages() {
             &SessionBridge::setFindingAcknowledged);
     connect(&pages, &SessionPages::findingRequested, this, &PageNavigator::showFinding);
     connect(&pages, &SessionPages::incidentListRequested, this, [this] { showTab(Tab::Timeline); });
+    connect(&pages.overview(), &OverviewView::lostBroadcastsRequested, this, [this] {
+        showTab(Tab::Cluster);
+        m_widgets.pages->messages().showLostBroadcasts();
+    });
     connect(&pages.nodes(), &NodesPane::detailsRequested, this, &PageNavigator::showDetails);
     connect(&pages.nodes(), &NodesPane::memberViewRequested, this,
             &PageNavigator::showReportedState);

@@ -141,14 +141,10 @@ void SendController::updateRecipients() {
     });
     const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;
-    std::set<std::uint16_t> ports;
     for (const NodeName& name : std::as_const(peers)) {
         const NodeRecord& record = *m_bridge.nodes().record(name);
         applications.insert(name, findRecipient(record, cluster));
-        ports.insert(record.status.address().port);
     }
-    ports.erase(0);
-    m_widgets.pages->messages().setCaptureCommand(m_bridge.status().formatCaptureCommand(ports));
     m_widgets.pages->messages().setRecipients(peers, applications);
     refresh();
 }

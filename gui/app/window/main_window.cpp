@@ -13,6 +13,7 @@
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/demo_controller.h"
 #include "gui/app/controllers/history_controller.h"
+#include "gui/app/controllers/live_capture_controller.h"
 #include "gui/app/controllers/node_actions.h"
 #include "gui/app/controllers/polling_controller.h"
 #include "gui/app/controllers/recording_controller.h"
@@ -86,6 +87,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     new DemoController(bridge, m_connections, m_menus, m_widgets, m_navigator, this);
     new PollingController(bridge, m_menus, m_widgets, this);
     new CaptureController(bridge, m_widgets, *this);
+    new LiveCaptureController(bridge, m_menus, m_widgets, m_connections.joinPrompt(), *this);
     addPageActions();
     connectAlerts(persistence == Persistence::Enabled);
     addHelpActions();

@@ -67,6 +67,7 @@ public:
 
     /// Includes the hidden rows.
     int totalCount() const;
+    bool hasMessages() const { return !m_messages.lines.empty(); }
     /// Returns the number of rows that newer ones have displaced, without routine entries.
     std::uint64_t discardedCount() const { return m_entries.discarded + m_messages.discarded; }
     /// Returns the number of rows from the events::JournalHistory, which has no messages.

@@ -69,6 +69,24 @@ QString formatMessageNode(const events::MessageRecord& message) {
     return nameMessageSender(message).value(0, TextFormat::placeholder());
 }
 
+QStringList nameMessageReach(events::MessageReach reach) {
+    switch (reach) {
+        case events::MessageReach::LostBroadcast:
+            return {QStringLiteral("lost")};
+        case events::MessageReach::SomeNodes:
+            return {QStringLiteral("some")};
+        case events::MessageReach::NoKnownMiss:
+            break;
+    }
+    return {};
+}
+
+QString formatMessageNote(const events::MessageRecord& message) {
+    const QString result = translatePhrase(events::formatMessageResult(message));
+    const bool isLost = message.reach == events::MessageReach::LostBroadcast;
+    return isLost ? ConsoleRow::tr("Lost broadcast · %1").arg(result) : result;
+}
+
 base::Phrase labelSummarizedKind(swim::State state) {
     if (state == swim::State::Alive) {
         return events::describeKind(events::JournalKind::Recovered).label;
@@ -163,7 +181,7 @@ QString ConsoleRow::formatMessage(const events::MessageRecord& shown, int column
         case Detail:
             return translatePhrase(events::previewMessage(shown, kMessagePreviewChars));
         case Note:
-            return translatePhrase(events::formatMessageResult(shown));
+            return formatMessageNote(shown);
         case Call:
             return QLatin1String(events::messageCallbackName(shown));
         default:
@@ -182,7 +200,11 @@ FilterFields ConsoleRow::filterFields() {
             {DirectionField,
              QStringLiteral("dir"),
              FilterField::Keyword,
-             {QStringLiteral("in"), QStringLiteral("out"), QStringLiteral("peers")}}};
+             {QStringLiteral("in"), QStringLiteral("out"), QStringLiteral("peers")}},
+            {ReachField,
+             QStringLiteral("reach"),
+             FilterField::Keyword,
+             {QStringLiteral("lost"), QStringLiteral("some")}}};
 }
 
 QStringList ConsoleRow::listFieldValues(int field) const {
@@ -214,6 +236,8 @@ QStringList ConsoleRow::listFieldValues(int field) const {
             return nameMessageRecipients(*shown);
         case DirectionField:
             return {QLatin1String(events::messageDirectionName(shown->direction))};
+        case ReachField:
+            return nameMessageReach(shown->reach);
         default:
             return {text(field)};
     }

@@ -48,7 +48,7 @@ public:
 
 private:
     /// The filter fields that only messages have.
-    enum Field { FromField = ColumnCount, ToField, DirectionField };
+    enum Field { FromField = ColumnCount, ToField, DirectionField, ReachField };
 
     QString formatEntry(const events::JournalEntry& shown, int column) const;
     QString formatMessage(const events::MessageRecord& shown, int column) const;

@@ -111,10 +111,11 @@ events::SendContext SessionStatus::sendContext() const {
             .isMember = isMember()};
 }
 
-QString SessionStatus::formatCaptureCommand(const std::set<std::uint16_t>& ports) const {
-    session::LiveSettings current = m_settings;
-    current.mode = m_connectionState.mode;
-    return QString::fromStdString(session::formatCaptureCommand(current, ports));
+QString SessionStatus::captureBlockReason() const {
+    if (isDemo() || !m_settings.capture.empty()) {
+        return tr("This session already has the packets between the nodes");
+    }
+    return m_settings.isRemote() ? tr("Not available in a remote session") : QString();
 }
 
 void SessionStatus::setStarting(const ConnectionSettings& settings) {
@@ -137,9 +138,20 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     m_name = NodeName::fromOptionalField(settings.name);
     m_address.clear();
     m_cluster = {};
+    m_capture = {};
+    if (settings.isCapture) {
+        m_capture.kind = events::CaptureState::Kind::Running;
+    }
     m_metrics = {};
     m_notices.clear();
     Q_EMIT changed();
+}
+
+void SessionStatus::setBroadcasts(const events::BroadcastResult& broadcasts) {
+    if (m_capture.broadcasts != broadcasts) {
+        m_capture.broadcasts = broadcasts;
+        Q_EMIT changed();
+    }
 }
 
 void SessionStatus::setLeaving() {
@@ -182,6 +194,8 @@ bool SessionStatus::applyRecord(const events::FeedRecord& report) {
             WallClock::fromRecord(report).toWallTime(state->connection.since);
         applyConnectionState(state->connection);
         m_hasReachedCluster |= isMember();
+    } else if (const auto* captured = report.asChangeOf(Part::Capture)) {
+        m_capture = *captured->capture;
     } else if (const auto* fetched = report.as<events::PolledList>()) {
         // Only in Observe mode does a successful poll mean that the session is connected. Polls
         // also run after a refused join, and must not change the phase then.
@@ -225,6 +239,7 @@ void SessionStatus::advancePhase(Phase phase) {
 
 void SessionStatus::markEnded() {
     m_phase = Phase::Ended;
+    m_capture.kind = events::CaptureState::Kind::Off;
     m_clock.stop();
     m_metrics.markEnded();
 }

@@ -88,8 +88,10 @@ public:
     QString readOnlyReason() const;
     /// Returns why the cluster accepts no direct message from a non-member, or an empty string.
     QString nonMemberSendReason() const;
-    /// Returns session::formatCaptureCommand() for the current mode.
-    QString formatCaptureCommand(const std::set<std::uint16_t>& ports) const;
+    /// Returns why this kind of session cannot start a capture, or an empty string.
+    QString captureBlockReason() const;
+    /// Returns the capture of the packets between other nodes. A capture file counts as running.
+    const events::CaptureState& capture() const { return m_capture; }
     const SessionMetrics& metrics() const { return m_metrics; }
     const SessionNotices& notices() const { return m_notices; }
     SessionNotices& notices() { return m_notices; }
@@ -97,6 +99,8 @@ public:
     SessionClock& clock() { return m_clock; }
 
     void setStarting(const ConnectionSettings& settings);
+    /// Sets the result of a capture file, which has no session to report it.
+    void setBroadcasts(const events::BroadcastResult& broadcasts);
     void setLeaving();
     void setEnded(const QString& reason);
     void apply(const std::vector<events::FeedRecord>& reports);
@@ -122,6 +126,7 @@ private:
     session::LiveSettings m_settings;
     bool m_hasReachedCluster = false;
     events::Capabilities m_capabilities;
+    events::CaptureState m_capture;
     RemoteStatus m_remote;
     SessionClock m_clock;
     events::PayloadLimitsByKind m_payloadLimits;

@@ -19,6 +19,7 @@
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/pages/capture_offer.h"
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/metadata_comparison.h"
 #include "gui/pages/connect/setting_field.h"
@@ -103,7 +104,7 @@ void fitFormToScreen(QWidget& dialog, QScrollArea& scroll) {
 }  // namespace
 
 JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
-                       QWidget* parent, NameLookup isNameInUse)
+                       QWidget* parent, NameLookup isNameInUse, QAction* capture)
     : ConfirmDialog(makeJoinQuestion(cluster, isProduction), parent),
       m_plan(plan),
       m_isNameInUse(std::move(isNameInUse)) {
@@ -126,6 +127,13 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     column->addWidget(m_detailsButton, 0, Qt::AlignLeft);
     column->addWidget(details);
     column->addStretch(1);
+    if (capture != nullptr && plan.hasRisk(JoinRiskKind::UnknownProgram)) {
+        auto* offer =
+            new CaptureOffer(this, QStringLiteral("joinCapture"), QBoxLayout::LeftToRight);
+        connect(offer, &CaptureOffer::accepted, this, &QDialog::reject);
+        addForm(offer);
+        offer->setAction(*capture);
+    }
     m_scroll = makeScrollArea(this, QStringLiteral("joinScroll"), form);
     m_scroll->setFixedHeight(0);
     addForm(m_scroll);

@@ -29,8 +29,9 @@ public:
     using NameLookup = std::function<bool(const std::string& name)>;
 
     /// For a production cluster, the Join button is red, and the user must type the name `cluster`.
+    /// For an unknown program, the dialog offers `capture`, which also rejects the dialog.
     JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
-               QWidget* parent, NameLookup isNameInUse = {});
+               QWidget* parent, NameLookup isNameInUse = {}, QAction* capture = nullptr);
 
     /// Returns the payloads that differ from those of the plan.
     JoinConsent edits() const;

@@ -122,6 +122,13 @@ QRect paintConsoleCall(QPainter& painter, const QRect& rect, const QString& call
     return rest;
 }
 
+QColor findResultColor(const events::MessageRecord& message) {
+    if (message.hasFailed()) {
+        return theme().error;
+    }
+    return message.reach == events::MessageReach::LostBroadcast ? theme().warning : theme().text2;
+}
+
 void paintConsoleDetails(QPainter& painter, QRect rest, const ConsoleRow& row,
                          const QString& text) {
     const QFont font = fontForRole(FontRole::Body);
@@ -149,8 +156,7 @@ void paintConsoleDetails(QPainter& painter, QRect rest, const ConsoleRow& row,
         chip.setWidth(std::max(rest.width() / 2, rest.width() - resultWidth));
         rest.adjust(paintPayloadChip(painter, chip, text) + kCellPadding, 0, 0, 0);
     }
-    paintRuns(painter, rest,
-              {{result, message->hasFailed() ? theme().error : theme().text2, font}});
+    paintRuns(painter, rest, {{result, findResultColor(*message), font}});
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/logs/payload_text.h"
+#include "gui/pages/capture_offer.h"
 #include "gui/pages/console/console_delegate.h"
 #include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/zoom.h"
@@ -86,6 +87,10 @@ void ConsolePane::makeHeader() {
     m_newRows->setFont(fontForRole(FontRole::SmallStrong));
     m_newRows->setToolTip(tr("Scroll to the end and follow new rows"));
     m_filter->addLeadingWidget(m_newRows);
+    m_capture =
+        new CaptureOffer(m_filter, QStringLiteral("consoleCapture"), QBoxLayout::LeftToRight);
+    m_capture->useCompactLayout();
+    m_filter->addLeadingWidget(m_capture);
     makeGroupButton();
 }
 
@@ -150,7 +155,7 @@ void ConsolePane::makeGroupButton() {
         return action;
     };
     add("showNodes", tr("Nodes"), ConsoleModel::Nodes);
-    add("showMessages", tr("Messages"), ConsoleModel::Messages);
+    m_showMessages = add("showMessages", tr("Messages"), ConsoleModel::Messages);
     m_showFindings = add("showFindings", tr("Findings"), ConsoleModel::Findings);
     QAction* routine = add("showRoutine", tr("Routine"), ConsoleModel::Routine);
     routine->setToolTip(tr("Show pings, gossip, push/pulls and further evidence for other rows"));
@@ -214,8 +219,15 @@ void ConsolePane::setSendContext(const events::SendContext& context) {
     m_composer->setSendContext(context);
 }
 
-void ConsolePane::setCaptureCommand(const QString& command) {
-    m_inspector->setCaptureCommand(command);
+void ConsolePane::setCaptureAction(QAction& action) {
+    m_capture->setAction(action);
+    m_inspector->setCaptureAction(action);
+    connect(&action, &QAction::changed, this, &ConsolePane::refresh);
+}
+
+void ConsolePane::showLostBroadcasts() {
+    m_showMessages->setChecked(true);
+    m_filter->setText(QStringLiteral("reach:lost"));
 }
 
 void ConsolePane::followNewRows() {
@@ -365,6 +377,7 @@ void ConsolePane::refreshInspector() {
 void ConsolePane::refresh() {
     refreshInspector();
     refreshNewRows();
+    m_capture->setRelevant(!m_model.hasMessages());
     QStringList notes;
     if (m_model.historyCount() > 0) {
         notes << tr("Double-click an event to see earlier messages.");
@@ -383,8 +396,9 @@ void ConsolePane::refresh() {
     };
     const bool isFiltered = !m_filter->text().isEmpty() ||
                             std::ranges::any_of(m_groups->menu()->actions(), isHidingRows);
-    m_empty->setText(isFiltered ? tr("No rows match the current filters.")
-                                : tr("No events or messages."));
+    QStringList reasons{tr("No events or messages."), m_capture->scope()};
+    reasons.removeAll(QString());
+    m_empty->setText(isFiltered ? tr("No rows match the current filters.") : reasons.join(u' '));
     m_empty->setVisible(m_model.rowCount() == 0);
 }
 

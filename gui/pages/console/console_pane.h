@@ -14,6 +14,7 @@ class QTableView;
 
 namespace swimscope::gui {
 
+class CaptureOffer;
 class ConsoleModel;
 class MessageInspector;
 
@@ -43,8 +44,10 @@ public:
     /// See MessageComposer::setLocks().
     void setSendLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     void setSendContext(const events::SendContext& context);
-    /// See MessageInspector::setCaptureCommand().
-    void setCaptureCommand(const QString& command);
+    /// Sets the action that is offered until the first message, and in the inspector.
+    void setCaptureAction(QAction& action);
+    /// Sets the filters so that they list the lost broadcasts.
+    void showLostBroadcasts();
 
     ExportTable exportRows(RowScope which) const override;
     /// Unlike an export, has the payload of a message in the notation.
@@ -90,6 +93,8 @@ private:
     MessageComposer* m_composer;
     MessageInspector* m_inspector;
     QPushButton* m_groups;
+    CaptureOffer* m_capture;
+    QAction* m_showMessages;
     QAction* m_showFindings;
     QPushButton* m_newRows;
     FilterBar* m_filter;

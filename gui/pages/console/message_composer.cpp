@@ -119,7 +119,18 @@ void MessageComposer::makeNoteRow() {
     // Accents on capital letters extend above the line.
     m_note->setContentsMargins(0, 1, 0, 1);
     m_size = makeLabel(m_noteRow, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
-    makeRowLayout(m_noteRow, {{m_note, 1}, m_size}, {.spacing = 12});
+    m_useBestEffort = makeButton(m_noteRow, QStringLiteral("useBestEffortButton"), "link");
+    m_useBestEffort->setFont(fontForRole(FontRole::Small));
+    m_useBestEffort->setText(tr("Use best effort to all nodes"));
+    m_useBestEffort->setToolTip(
+        tr("Needs no join. NotifyMsg cannot tell such a message from a broadcast."));
+    connect(m_useBestEffort, &QPushButton::clicked, this, [this] {
+        // The button is about to be hidden.
+        setFocus();
+        setDelivery(events::Delivery::BestEffort);
+        m_recipients->setRecipients({});
+    });
+    makeRowLayout(m_noteRow, {{m_note, 1}, m_useBestEffort, m_size}, {.spacing = 12});
 }
 
 void MessageComposer::makeOptionsRow() {
@@ -497,6 +508,17 @@ void MessageComposer::refresh() {
     updateWrapping();
 }
 
+bool MessageComposer::canSendToAllInstead(const MessageDraft& current) const {
+    const bool needsJoin = m_gossipLock && m_gossipLock->remedy == SendLock::Remedy::Join;
+    if (current.message.delivery != events::Delivery::Broadcast || !needsJoin) {
+        return false;
+    }
+    MessageDraft direct = current;
+    direct.message.delivery = events::Delivery::BestEffort;
+    direct.message.nodes = m_applications.keys();
+    return !direct.failsWith(base::ErrorCode::Rejected);
+}
+
 void MessageComposer::refreshLock(const MessageDraft& current) {
     const SendLock lock = findLock(current.message.delivery).value_or(SendLock());
     m_lockReason->setText(lock.reason);
@@ -564,6 +586,7 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     }
     const char* tone = !showsError && !warning.isEmpty() ? "warning" : "secondary";
     setStyleProperty(*m_note, "tone", QLatin1String(isInputError ? "error" : tone));
+    m_useBestEffort->setVisible(canSendToAllInstead(current));
     m_size->setText(current.sizeText());
     m_size->setVisible(hasInput && !current.payloadError);
     const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);

@@ -124,6 +124,8 @@ private:
     void refresh();
     void refreshOptions(const OutgoingMessage& message);
     void refreshNote(const MessageDraft& current, const QString& error);
+    /// Returns true if only a join prevents the broadcast, and the nodes accept it directly.
+    bool canSendToAllInstead(const MessageDraft& current) const;
     void refreshLock(const MessageDraft& current);
 
     /// Exactly one of these is visible.
@@ -148,6 +150,7 @@ private:
     PayloadEditor* m_editor;
     QWidget* m_noteRow;
     QLabel* m_note;
+    QPushButton* m_useBestEffort;
     QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;

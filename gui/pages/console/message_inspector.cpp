@@ -1,7 +1,5 @@
 #include "gui/pages/console/message_inspector.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -11,10 +9,10 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/pages/capture_offer.h"
 #include "gui/pages/console/delivery_view.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload_view.h"
-#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 
@@ -55,10 +53,7 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
         new WrappingLabel(body, QStringLiteral("messageDetails"), FontRole::Small, "secondary");
     m_resendToUnknown = makeButton(body, QStringLiteral("resendToUnknownButton"));
     m_delivery = new DeliveryView(m_resendToUnknown, body);
-    m_traceLink = makeButton(body, QStringLiteral("traceMessagesLink"), "link");
-    m_traceLink->setText(tr("Trace later messages…"));
-    m_traceLink->hide();
-    connect(m_traceLink, &QPushButton::clicked, this, &MessageInspector::offerCaptureCommand);
+    m_capture = new CaptureOffer(body, QStringLiteral("messageCapture"), QBoxLayout::TopToBottom);
     QBoxLayout* column =
         makeColumnLayout(body,
                          {m_title,
@@ -72,7 +67,7 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
                           Spacing{12},
                           m_delivery,
                           Spacing{6},
-                          {m_traceLink, 0, Qt::AlignLeft}},
+                          m_capture},
                          {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
     // Without a stretch factor, the gap gets only the height that the payload does not need.
     column->addStretch(0);
@@ -128,30 +123,11 @@ QWidget* MessageInspector::makeButtons() {
     return row;
 }
 
-void MessageInspector::offerCaptureCommand() {
-    const QString command = m_command;
-    const Confirmation question{.title = tr("Trace later messages"),
-                                .message = tr("Run this command on a host of the cluster"),
-                                .detail = tr("It opens a window that also sees the packets between "
-                                             "the nodes, and so shows the path of each message."),
-                                .confirmLabel = tr("Copy command"),
-                                .requiredInput = {},
-                                .command = command,
-                                .isDangerous = false};
-    if (ConfirmDialog::confirm(question, window())) {
-        QGuiApplication::clipboard()->setText(command);
-    }
+void MessageInspector::setCaptureAction(QAction& action) {
+    m_capture->setAction(action);
 }
 
-void MessageInspector::setCaptureCommand(const QString& command) {
-    m_command = command;
-    refreshTraceLink();
-}
-
-void MessageInspector::refreshTraceLink() {
-    if (!m_message) {
-        return;
-    }
+void MessageInspector::refreshCaptureOffer() {
     const events::Delivery delivery = m_message->delivery;
     // A peer's UDP message can be a broadcast.
     const bool isGossip =
@@ -159,7 +135,7 @@ void MessageInspector::refreshTraceLink() {
             ? !m_message->isOutgoing()
             : delivery != events::Delivery::Reliable && delivery != events::Delivery::Response;
     const bool lacksPath = m_message->transmissions.empty() && m_message->error.empty();
-    m_traceLink->setVisible(!m_command.isEmpty() && lacksPath && isGossip);
+    m_capture->setRelevant(lacksPath && isGossip);
 }
 
 void MessageInspector::setMessage(const events::MessageRef& message) {
@@ -253,7 +229,7 @@ void MessageInspector::refresh() {
     m_payload->toolBar()->setVisible(!m_message->payload->empty());
     m_details->setText(describePayload());
     m_delivery->setMessage(*m_message, m_console);
-    refreshTraceLink();
+    refreshCaptureOffer();
 }
 
 void MessageInspector::refreshButtons() {

@@ -9,6 +9,7 @@ class QScrollArea;
 
 namespace swimscope::gui {
 
+class CaptureOffer;
 class ConsoleModel;
 class DeliveryView;
 class MessageComposer;
@@ -25,16 +26,15 @@ public:
     const events::MessageRef& message() const { return m_message; }
     /// An update of the same message keeps the format and the scroll position.
     void setMessage(const events::MessageRef& message);
-    /// Sets the shell command that shows the paths of messages. Empty offers none.
-    void setCaptureCommand(const QString& command);
+    /// Sets the action that is offered for a gossiped message without a path.
+    void setCaptureAction(QAction& action);
 
 Q_SIGNALS:
     void packetsRequested(const events::MessageRecord& message);
 
 private:
     QWidget* makeButtons();
-    void offerCaptureCommand();
-    void refreshTraceLink();
+    void refreshCaptureOffer();
     void replyOrResend();
     void editAsNew();
     QString describeOrigin() const;
@@ -55,8 +55,7 @@ private:
     QLabel* m_details;
     DeliveryView* m_delivery;
     QPushButton* m_resendToUnknown;
-    QPushButton* m_traceLink;
-    QString m_command;
+    CaptureOffer* m_capture;
     events::MessageRef m_message;
 };
 

@@ -1,5 +1,6 @@
 #include "gui/pages/findings/overview_view.h"
 
+#include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
@@ -8,10 +9,12 @@
 #include <QScrollArea>
 #include <algorithm>
 
+#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
+#include "gui/pages/capture_offer.h"
 #include "gui/pages/findings/list_section.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"
@@ -22,13 +25,12 @@ namespace {
 
 constexpr int kMaxOverviewIncidents = 5;
 
-ListSection::Item makeCheckItem(const diagnosis::Check& check) {
-    // The coverage has its own line. Otherwise a changing age would wrap and move the other checks.
-    static const QRegularExpression colon(QStringLiteral(": |\uFF1A"));
-    const QString text = translatePhrase(check.text);
-    const QString aspect = text.section(colon, 0, 0);
-    const QString coverage = text.section(colon, 1);
-    switch (check.state) {
+/// Aligns a control with the text of a check, in pixels.
+constexpr int kCheckIndent = 22;
+
+ListSection::Item makeCheckItem(diagnosis::Check::State state, const QString& aspect,
+                                const QString& coverage) {
+    switch (state) {
         case diagnosis::Check::State::Checked:
             return {aspect, Glyph::Ok, OverviewView::tr("Checked"), coverage};
         case diagnosis::Check::State::Partial:
@@ -41,6 +43,29 @@ ListSection::Item makeCheckItem(const diagnosis::Check& check) {
             break;
     }
     return {aspect, Glyph::Notice, OverviewView::tr("Not checked"), coverage};
+}
+
+ListSection::Item makeCheckItem(const diagnosis::Check& check) {
+    // The coverage has its own line. Otherwise a changing age would wrap and move the other checks.
+    static const QRegularExpression colon(QStringLiteral(": |\uFF1A"));
+    const QString text = translatePhrase(check.text);
+    return makeCheckItem(check.state, text.section(colon, 0, 0), text.section(colon, 1));
+}
+
+ListSection::Item makeBroadcastItem(const events::CaptureState& capture) {
+    const events::BroadcastSummary summary =
+        events::describeBroadcasts(capture.broadcasts, capture.droppedCount);
+    QStringList details;
+    for (const base::Phrase& detail : summary.details) {
+        details << OverviewView::tr("%1.").arg(translatePhrase(detail));
+    }
+    ListSection::Item item =
+        makeCheckItem(summary.state, translatePhrase(summary.title), details.join(u' '));
+    if (capture.broadcasts.lostCount > 0) {
+        item.glyph = Glyph::Warning;
+        item.glyphName = OverviewView::tr("Lost broadcasts");
+    }
+    return item;
 }
 
 }  // namespace
@@ -69,6 +94,12 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
             [this] { QGuiApplication::clipboard()->setText(m_session.address()); });
     m_pools = new ListSection(body, QStringLiteral("overviewPools"), tr("Gossip pools"));
     m_checks = new ListSection(body, QStringLiteral("overviewChecks"), tr("Checks"));
+    m_showLost = makeButton(body, QStringLiteral("overviewLost"), "link");
+    m_showLost->setText(tr("Show lost broadcasts"));
+    connect(m_showLost, &QPushButton::clicked, this, &OverviewView::lostBroadcastsRequested);
+    m_capture = new CaptureOffer(body, QStringLiteral("overviewCapture"), QBoxLayout::TopToBottom);
+    QLayout* broadcasts = makeColumnLayout(nullptr, {{m_showLost, 0, Qt::AlignLeft}, m_capture},
+                                           {.margins = {kCheckIndent, 0, 0, 0}, .spacing = 4});
     QLayout* address =
         makeRowLayout(nullptr, {{m_address, 1}, {m_copy, 0, Qt::AlignBottom}}, {.spacing = 8});
     makeColumnLayout(body,
@@ -79,6 +110,7 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
                       address,
                       m_pools,
                       m_checks,
+                      broadcasts,
                       Stretch{}},
                      {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("overviewScroll"), body);
@@ -89,6 +121,11 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     connect(&findings, &FindingsModel::rowsUpdated, this, &OverviewView::refresh);
     connect(&session, &SessionStatus::changed, this, &OverviewView::refresh);
     onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
+}
+
+void OverviewView::setCaptureAction(QAction& action) {
+    m_capture->setAction(action);
+    connect(&action, &QAction::changed, this, &OverviewView::refresh);
 }
 
 QWidget* OverviewView::addIncidentRow(QWidget* body) {
@@ -176,15 +213,35 @@ void OverviewView::showJoinAddress() {
     m_copy->setVisible(!m_address->isHidden());
 }
 
+bool OverviewView::hasCaptureResult(bool isUnknownProgram) const {
+    const events::CaptureState& capture = m_session.capture();
+    // The result describes the present, also during a replay.
+    if (m_session.isDemo() || m_session.clock().isReplaying()) {
+        return false;
+    }
+    if (capture.broadcasts.checkedCount() > 0) {
+        return true;
+    }
+    const bool isOn = capture.kind != events::CaptureState::Kind::Off;
+    return isUnknownProgram && (isOn || capture.broadcasts.uncheckedCount > 0);
+}
+
 void OverviewView::showChecks() {
     QList<ListSection::Item> checks;
+    // Beside a fault, the mark of a complete check would read as a good result.
+    const auto add = [this, &checks](const ListSection::Item& item) {
+        if (item.glyph != Glyph::Ok || !m_findings.headline().isAlarm()) {
+            checks << item;
+        }
+    };
+    const diagnosis::Check* untestedBroadcasts = nullptr;
     QString pools;
     if (const diagnosis::ClusterStatusRef& status = m_findings.status()) {
         for (const diagnosis::Check& check : status->checks) {
-            // Beside a fault, the mark of a complete check would read as a good result.
-            const bool isComplete = check.state == diagnosis::Check::State::Checked;
-            if (!isComplete || !m_findings.headline().isAlarm()) {
-                checks << makeCheckItem(check);
+            if (check.name != "broadcasts") {
+                add(makeCheckItem(check));
+            } else if (!m_session.isDemo()) {
+                untestedBroadcasts = &check;
             }
         }
         // The status bar already describes a single pool without servers.
@@ -193,6 +250,21 @@ void OverviewView::showChecks() {
             pools = describePools(status->pools);
         }
     }
+    const bool isPlainFile = !m_session.capabilities().hasDiagnosis &&
+                             &m_session.cluster().product() == &products::all().plain();
+    const bool hasResult = hasCaptureResult(untestedBroadcasts != nullptr || isPlainFile);
+    if (hasResult) {
+        add(makeBroadcastItem(m_session.capture()));
+    } else if (untestedBroadcasts != nullptr) {
+        ListSection::Item item = makeCheckItem(*untestedBroadcasts);
+        if (m_capture->canStart()) {
+            // The offer replaces the advice.
+            item.detail.clear();
+        }
+        add(item);
+    }
+    m_showLost->setVisible(hasResult && m_session.capture().broadcasts.lostCount > 0);
+    m_capture->setRelevant(untestedBroadcasts != nullptr || hasResult);
     m_pools->setLines(pools.split(QLatin1Char('\n')));
     m_checks->setItems(checks);
 }

@@ -9,6 +9,7 @@ class QPushButton;
 
 namespace swimscope::gui {
 
+class CaptureOffer;
 class FindingsModel;
 class GlyphLabel;
 class ListSection;
@@ -24,11 +25,15 @@ public:
     /// The models must outlive the view.
     OverviewView(const FindingsModel& findings, const SessionStatus& session,
                  QWidget* parent = nullptr);
+    /// Sets the action that is offered below the check of the broadcasts.
+    void setCaptureAction(QAction& action);
 
 Q_SIGNALS:
     void findingRequested(const QString& id);
     /// Emitted to show the list of all incidents.
     void listRequested();
+    /// Emitted to list the broadcasts that were not sent to every node.
+    void lostBroadcastsRequested();
 
 private:
     struct IncidentRow {
@@ -47,6 +52,8 @@ private:
     void showIncidents();
     void showJoinAddress();
     void showChecks();
+    /// Returns true if the line about broadcasts comes from a capture.
+    bool hasCaptureResult(bool isUnknownProgram) const;
 
     const FindingsModel& m_findings;
     const SessionStatus& m_session;
@@ -57,6 +64,8 @@ private:
     QPushButton* m_copy;
     ListSection* m_pools;
     ListSection* m_checks;
+    QPushButton* m_showLost;
+    CaptureOffer* m_capture;
 };
 
 }  // namespace swimscope::gui

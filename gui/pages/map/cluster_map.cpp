@@ -300,7 +300,7 @@ QString ClusterMap::describeTraffic() const {
     if (QString reason = explainMissingPackets(); !reason.isEmpty()) {
         return reason;
     }
-    if (m_models.status.capabilities().hasPeerTraffic) {
+    if (m_models.status.capture().kind == events::CaptureState::Kind::Running) {
         return {};
     }
     return m_models.status.isObserving() ? tr("Swimscope’s measurements only")

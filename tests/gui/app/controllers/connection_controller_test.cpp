@@ -377,9 +377,9 @@ private Q_SLOTS:
             m_fixture->advance();
         };
         edit("keysEdit", key());
-        QVERIFY(m_fixture->bridge->status().capabilities().hasPeerTraffic);
+        QVERIFY(!m_fixture->bridge->status().captureBlockReason().isEmpty());
         edit("seedsEdit", spareAddress(2));
-        QVERIFY(!m_fixture->bridge->status().capabilities().hasPeerTraffic);
+        QVERIFY(m_fixture->bridge->status().captureBlockReason().isEmpty());
     }
 
     void startsProfileWithExplicitKeys() {

@@ -296,10 +296,11 @@ private Q_SLOTS:
         QCOMPARE(uncovered.count(), 1);
     }
 
-    void offersToTraceOnlyGossip() {
+    void offersACaptureOnlyForGossip() {
         using swimscope::events::Delivery;
-        m_view->inspector().setCaptureCommand("tcpdump");
-        auto* link = m_view->inspector().findChild<QWidget*>("traceMessagesLink");
+        QAction capture;
+        m_view->setCaptureAction(capture);
+        auto* link = m_view->inspector().findChild<QWidget*>("messageCapture");
         swimscope::events::MessageRecord message{
             .time = kStart, .direction = swimscope::events::MessageDirection::Outgoing};
         for (const Delivery delivery :
@@ -310,7 +311,7 @@ private Q_SLOTS:
             table().selectRow(m_model->rowCount() - 1);
             QCOMPARE(link->isHidden(), delivery != Delivery::Broadcast);
         }
-        m_view->inspector().setCaptureCommand({});
+        capture.setEnabled(false);
         QVERIFY(link->isHidden());
     }
 

@@ -160,6 +160,29 @@ private Q_SLOTS:
         QCOMPARE(joins.count(), 1);
     }
 
+    void offersANonMemberBestEffortToAllNodes() {
+        const QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        auto* offer = m_composer->findChild<QPushButton*>("useBestEffortButton");
+        const SendLock join{"Join first.", SendLock::Remedy::Join};
+        m_composer->setNodes({"a", "b"},
+                             {{"a", {findProduct("plain")}}, {"b", {findProduct("plain")}}});
+        editor().setPlainText("hello");
+        selectBroadcast();
+        QVERIFY(!offer->isVisible());
+        m_composer->setLocks({}, join);
+        QVERIFY(offer->isVisible());
+        offer->click();
+        QVERIFY(sent.isEmpty() && !offer->isVisible());
+        sendButton().click();
+        QVERIFY(first(sent).delivery == Delivery::BestEffort);
+        QCOMPARE(first(sent).nodes, (NodeNames{"a", "b"}));
+
+        m_composer->setNodes({"a"}, {{"a", {findProduct("serf")}}});
+        editor().setPlainText("hello");
+        selectBroadcast();
+        QVERIFY(!offer->isVisible());
+    }
+
     void sendsByCtrlEnterInEveryField() {
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         useSerfLimits();

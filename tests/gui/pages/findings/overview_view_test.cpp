@@ -59,6 +59,18 @@ private Q_SLOTS:
         QVERIFY(visibleText("overviewSummary").contains("suspect"));
     }
 
+    void keepsOnlyLostBroadcastsBesideAnAlarm() {
+        apply(StatusBuilder().dead("db-1").headline(diagnosis::Health::Critical,
+                                                    base::verbatim("Node down")));
+        QVERIFY(m_model.headline().isAlarm());
+        m_session.setBroadcasts({.completeCount = 92});
+        QCOMPARE(visibleText("overviewChecks0"), QString());
+        m_session.setBroadcasts({.completeCount = 92, .lostCount = 6});
+        QCOMPARE(visibleText("overviewChecks0"), "6 of 98 broadcasts were not sent to every node");
+        QVERIFY(visibleText("overviewChecks0Detail").contains("No relay was seen"));
+        m_session.setBroadcasts({});
+    }
+
     void listsAdviceChecksAndServers() {
         StatusBuilder builder;
         for (int i = 0; i < 6; ++i) {

@@ -1,0 +1,195 @@
+#include <QApplication>
+#include <QClipboard>
+#include <QLabel>
+#include <QPushButton>
+#include <QTimer>
+
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/scripted_session.h"
+#include "tests/gui/support/test_program.h"
+#include "tests/gui/support/window_fixture.h"
+
+namespace swimscope::gui::test {
+
+class LiveCaptureControllerTest : public QObject {
+    Q_OBJECT
+
+    using Kind = events::CaptureState::Kind;
+    /// In a range for documentation, so no host has this address.
+    static constexpr const char* kOtherHost = "203.0.113.7:7946";
+
+    Script m_script;
+    EventBuilder m_events;
+    std::unique_ptr<WindowFixture> m_fixture;
+
+    void flush() {
+        m_script.records = m_events.take();
+        m_fixture->cluster.drain();
+    }
+    void report(events::SessionEvent event) {
+        m_events.add(std::move(event));
+        flush();
+    }
+    /// Starts a session with an unknown program that has a node at each address.
+    void start(const std::vector<const char*>& addresses, ConnectionSettings settings = {}) {
+        settings.seeds = {addresses.front()};
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_events.started("scope");
+        for (const char* address : addresses) {
+            swim::Member node = member(address);
+            node.identity = swim::Identity::create({address, *base::Endpoint::parse(address)});
+            m_events.joined(node);
+        }
+        flush();
+        auto status =
+            std::make_shared<diagnosis::ClusterStatus>(*m_fixture->bridge->findings().status());
+        status->checks = {{diagnosis::Check::Kind::Product, diagnosis::Check::State::NotChecked,
+                           base::verbatim("Untested: advice"), "broadcasts"}};
+        report(events::StatusUpdated{status});
+    }
+    QList<bool> listRequests() const {
+        QList<bool> requests;
+        for (const session::SessionCommand& command : m_script.commands) {
+            if (const auto* capture = std::get_if<session::CaptureCommand>(&command)) {
+                requests << capture->isEnabled;
+            }
+        }
+        return requests;
+    }
+    bool isShown(const char* name) const { return m_fixture->find<QWidget>(name).isVisible(); }
+    QString shownText(const char* name) const {
+        return isShown(name) ? m_fixture->find<QLabel>(name).text() : QString();
+    }
+    void press(const char* name) {
+        QVERIFY2(isShown(name), name);
+        m_fixture->find<QAbstractButton>(name).click();
+    }
+    /// Triggers the action, answers its dialog with `button`, and returns the dialog's detail.
+    QString answer(const char* button) {
+        QString detail;
+        QTimer::singleShot(0, this, [&] {
+            detail = shownText("confirmDetail");
+            press(button);
+        });
+        m_fixture->action("actionCapture").trigger();
+        return detail;
+    }
+
+private Q_SLOTS:
+    void init() {
+        m_script = {};
+        m_events = {};
+        m_fixture = std::make_unique<WindowFixture>(
+            [this](const ConnectionSettings&) -> std::unique_ptr<session::Session> {
+                return std::make_unique<ScriptedSession>(m_script);
+            });
+        m_fixture->window->resize(1280, 900);
+    }
+    void cleanup() { m_fixture.reset(); }
+
+    void startsWithOneClickIfAllNodesRunHere() {
+        start({"127.0.0.1:7946", "127.0.0.2:7946"});
+        QVERIFY(shownText("overviewCaptureScope").contains("all nodes"));
+        QVERIFY(isShown("overviewCaptureButton") && !isShown("overviewChecks0Detail"));
+        QVERIFY(listRequests().isEmpty());
+        press("consoleCaptureButton");
+        QCOMPARE(listRequests(), QList{true});
+
+        report(events::CaptureState{.kind = Kind::Starting, .canStop = true});
+        QCOMPARE(shownText("liveCaptureState"), "Starting the capture…");
+        QVERIFY(!isShown("consoleCaptureButton") && !isShown("overviewCaptureButton"));
+        report(events::CaptureState{
+            .kind = Kind::Running, .canStop = true, .droppedCount = 7, .uncoveredNodes = {"n9"}});
+        QCOMPARE(shownText("liveCaptureState"), "Capturing, 7 dropped");
+        QVERIFY(m_fixture->bannerMessage("liveCaptureBanner").text.contains("n9"));
+        press("liveCaptureStop");
+        QCOMPARE(listRequests(), (QList{true, false}));
+
+        report(events::CaptureState{.error = base::verbatim("No tcpdump")});
+        QCOMPARE(m_fixture->bannerMessage("liveCaptureBanner").text, "No tcpdump");
+        QVERIFY(!isShown("liveCaptureStop") && isShown("consoleCaptureButton"));
+        m_events.addMessage({.id = 1, .time = kStart});
+        flush();
+        QVERIFY(!isShown("consoleCaptureButton"));
+        QVERIFY(m_fixture->action("actionCapture").isEnabled());
+    }
+
+    void asksFirstIfSomeNodesRunElsewhere() {
+        start({"127.0.0.1:7946", kOtherHost});
+        QVERIFY(answer("confirmCancel").contains("1 of 2 nodes"));
+        QVERIFY(listRequests().isEmpty() && !m_fixture->action("actionCapture").isChecked());
+        answer("confirmDo");
+        QCOMPARE(listRequests(), QList{true});
+    }
+
+    void offersTheCommandIfOnlyTheLocalNodeRunsHere() {
+        start({kOtherHost});
+        answer("confirmDo");
+        QVERIFY(listRequests().isEmpty());
+        QVERIFY(QApplication::clipboard()->text().startsWith("sudo tcpdump"));
+    }
+
+    void isNotOfferedInARemoteSession() {
+        ConnectionSettings settings;
+        settings.source = session::ViaSource{"ssh bastion"};
+        settings.approveCommand();
+        start({"127.0.0.1:7946"}, settings);
+        QVERIFY(!m_fixture->action("actionCapture").isEnabled());
+        QVERIFY(!isShown("consoleCaptureButton") && !isShown("overviewCaptureButton"));
+        QCOMPARE(shownText("overviewChecks0Detail"), "advice");
+    }
+
+    void theDemoHasNeitherTheActionNorTheCheck() {
+        m_fixture.reset();
+        m_fixture = std::make_unique<WindowFixture>();
+        QVERIFY(m_fixture->joinDemo() > 0);
+        QVERIFY(!m_fixture->action("actionCapture").isEnabled() && !isShown("liveCaptureState"));
+        QVERIFY(isShown("overviewChecks"));
+        for (const QLabel* label : m_fixture->window->findChildren<QLabel*>()) {
+            const bool isCheck = label->objectName().startsWith("overviewChecks");
+            QVERIFY(!isCheck || !label->text().contains("roadcast"));
+        }
+    }
+
+    void replacesTheJoinOfAnUnknownProgram() {
+        start({"127.0.0.1:7946"});
+        events::JoinPlan plan;
+        plan.risks = {{.kind = events::JoinRisk::Kind::UnknownProgram, .text = {}}};
+        events::ConnectionState state;
+        state.mode = AccessMode::Join;
+        state.kind = events::ConnectionState::Kind::Refused;
+        state.plan = plan;
+        report(state);
+        m_script.commands.clear();
+        press("joinCaptureButton");
+        QVERIFY(QApplication::activeModalWidget() == nullptr);
+        QVERIFY(std::get<session::SetModeCommand>(m_script.commands.at(0)).mode ==
+                AccessMode::Observe);
+        QCOMPARE(listRequests(), QList{true});
+    }
+
+    void theOverviewListsTheLostBroadcasts() {
+        start({"127.0.0.1:7946"});
+        m_events.addMessage({.id = 1, .time = kStart});
+        m_events.addMessage({.id = 2, .time = kStart, .reach = events::MessageReach::SomeNodes});
+        m_events.addMessage(
+            {.id = 3, .time = kStart, .reach = events::MessageReach::LostBroadcast});
+        report(events::CaptureState{.kind = Kind::Running, .broadcasts = {.completeCount = 9}});
+        QCOMPARE(shownText("overviewChecks0"), "All 9 broadcasts were sent to every node");
+        QVERIFY(!isShown("overviewLost"));
+        // The result remains after the capture.
+        report(events::CaptureState{.broadcasts = {.completeCount = 9, .lostCount = 1}});
+        QCOMPARE(shownText("overviewChecks0"), "1 of 10 broadcasts was not sent to every node");
+        press("overviewLost");
+        const ConsoleModel& console = m_fixture->bridge->console();
+        QCOMPARE(console.rowCount(), 1);
+        QVERIFY(console.message(0)->id == 3);
+        QVERIFY(console.at(0).text(ConsoleRow::Note).startsWith("Lost broadcast"));
+    }
+};
+
+}  // namespace swimscope::gui::test
+
+using swimscope::gui::test::LiveCaptureControllerTest;
+SWIMSCOPE_GUI_TEST(LiveCaptureControllerTest)
+#include "live_capture_controller_test.moc"
