@@ -56,7 +56,9 @@ TEST(RemoteMessage, KeepsTheTypeOfEveryMessageAndCommand) {
         EXPECT_EQ(decoded->index(), message.index());
     }
     for (const SessionCommand& command : listAlternatives(SessionCommand())) {
-        EXPECT_EQ(transmit(CommandRequest{1, command}).command.index(), command.index());
+        if (!std::holds_alternative<CaptureCommand>(command)) {
+            EXPECT_EQ(transmit(CommandRequest{1, command}).command.index(), command.index());
+        }
     }
 }
 
@@ -116,8 +118,9 @@ TEST(RemoteMessage, RoundTripsEveryFieldWithRandomValues) {
             using RemotePollerCommand =
                 std::variant<poller::FetchMembers, poller::PollCluster, poller::SampleGossip,
                              poller::CheckEndpoint, poller::StopPolling>;
-            if constexpr (std::is_convertible_v<Command, RemotePollerCommand> ||
-                          !std::is_convertible_v<Command, poller::PollerCommand>) {
+            constexpr bool isLocal = std::is_same_v<Command, CaptureCommand> ||
+                                     std::is_convertible_v<Command, poller::PollerCommand>;
+            if constexpr (std::is_convertible_v<Command, RemotePollerCommand> || !isLocal) {
                 expectTransmitted(CommandRequest{values.make<swim::CommandId>(), command});
             }
         });
