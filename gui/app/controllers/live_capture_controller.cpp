@@ -181,7 +181,7 @@ QString LiveCaptureController::describeState() const {
 Banner::Message LiveCaptureController::describeProblem() const {
     constexpr qsizetype kMaxNamedNodes = 3;
     const events::CaptureState& capture = m_bridge.status().capture();
-    const QString error = firstReason({translateCapitalized(capture.error), m_refusal});
+    const QString error = firstReason({translatePhrase(capture.error), m_refusal});
     if (m_bridge.isRunning() && !error.isEmpty()) {
         return {.severity = Banner::Severity::Error, .text = error, .isDismissible = true};
     }

@@ -128,6 +128,17 @@ private Q_SLOTS:
         QCOMPARE(nodes.record("n3")->suspecterNames(), (NodeNames{"n1", "n2"}));
     }
 
+    void showsTheBroadcastCheckOfAFile() {
+        m_fixture->window->resize(1280, 900);
+        open(saveCapture(makeGossip()));
+        QVERIFY(waitFor(State::Complete));
+        QTRY_VERIFY(isShown("overviewChecks"));
+        QCOMPARE(m_fixture->find<QLabel>("overviewChecks0").text(),
+                 "No broadcast has been checked");
+        QVERIFY(!isShown("overviewCapture") && !isShown("consoleCapture"));
+        QVERIFY(!isShown("liveCaptureState"));
+    }
+
     void hidesWhatOnlyASessionOffers() {
         m_fixture->window->resize(1280, 900);
         const auto expectOffered = [this](bool isOffered) {

@@ -105,8 +105,8 @@ private Q_SLOTS:
         press("liveCaptureStop");
         QCOMPARE(listRequests(), (QList{true, false}));
 
-        report(events::CaptureState{.error = base::verbatim("No tcpdump")});
-        QCOMPARE(m_fixture->bannerMessage("liveCaptureBanner").text, "No tcpdump");
+        report(events::CaptureState{.error = base::verbatim("tcpdump has ended")});
+        QCOMPARE(m_fixture->bannerMessage("liveCaptureBanner").text, "tcpdump has ended");
         QVERIFY(!isShown("liveCaptureStop") && isShown("consoleCaptureButton"));
         m_events.addMessage({.id = 1, .time = kStart});
         flush();
