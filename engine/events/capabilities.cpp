@@ -8,7 +8,6 @@ Capabilities makeCaptureCapabilities() {
             .hasHistory = false,
             .canConfigureRecording = false,
             .isRealTime = false,
-            .hasPeerTraffic = true,
             .packets = Capabilities::Packets::Inherent,
             .commandBlockReason = base::phrase("Not available for a capture")};
 }

@@ -30,8 +30,6 @@ struct Capabilities {
     bool canConfigureRecording = true;
     /// True if the time advances with this host's clock, and not only with the records.
     bool isRealTime = true;
-    /// True if the packets between other nodes are visible.
-    bool hasPeerTraffic = false;
     /// True if a finding deserves a notification.
     bool canAlert = true;
     Packets packets = Packets::Background;

@@ -35,8 +35,7 @@ events::Capabilities findCapabilities(const LiveSettings& settings) {
                 .commandBlockReason =
                     base::phrase("Not available while attached to a service, which is read-only")};
     }
-    return {.hasPeerTraffic = settings.isDemo() || !settings.capture.empty(),
-            .canAlert = !settings.isDemo(),
+    return {.canAlert = !settings.isDemo(),
             .packets = settings.isRemote() ? Packets::OnRequest : Packets::Background};
 }
 

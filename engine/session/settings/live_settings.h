@@ -1,7 +1,6 @@
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -176,11 +175,6 @@ base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();
-
-/// Returns the shell command that starts the GUI with this connection and a live capture of
-/// `ports`. Empty if the session has a capture or cannot have one. Contains no key.
-std::string formatCaptureCommand(const LiveSettings& settings,
-                                 const std::set<std::uint16_t>& ports);
 
 /// Returns what a session with `settings` provides. A FileSource counts as a recording.
 events::Capabilities findCapabilities(const LiveSettings& settings);
