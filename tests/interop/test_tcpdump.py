@@ -133,7 +133,8 @@ class SessionTest(TcpdumpCase):
         a, _, _ = self.start_peers()
         host = CaptureHost(a.address, "abc")
         host.request("start", "running")
-        os.kill(find_tcpdump_pid(), signal.SIGKILL)
+        # After this signal, tcpdump prints statistics, which are not the reason.
+        os.kill(find_tcpdump_pid(), signal.SIGTERM)
         self.assertEqual(host.wait_state(kind="off")["error"],
                          "tcpdump has ended. Restart the capture.")
         wait_for_no_capture_process()

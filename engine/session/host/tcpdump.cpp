@@ -41,6 +41,11 @@ std::string formatHelperAddress(const base::IpAddress& ip) {
     return text.str();
 }
 
+/// At its exit, tcpdump prints lines such as "5 packets captured".
+bool isErrorLine(std::string_view line) {
+    return line.find_first_not_of("0123456789") == 0;
+}
+
 /// Reads N from "tcpdump: 5 packets captured, ..., N packets dropped by kernel".
 std::optional<std::uint64_t> parseKernelDrops(std::string_view line) {
     const std::size_t end = line.find(" dropped by kernel");
@@ -159,7 +164,7 @@ private:
             m_hasStarted = true;
             m_errors.clear();
             m_sink.handleStart();
-        } else if (!line.empty() && m_errors.size() < kMaxHelperErrorBytes) {
+        } else if (isErrorLine(line) && m_errors.size() < kMaxHelperErrorBytes) {
             m_errors += m_errors.empty() ? line : " " + line;
         }
     }
