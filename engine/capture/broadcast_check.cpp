@@ -124,6 +124,24 @@ void BroadcastCheck::readMembership(const Packet& packet, const Part& part) {
     }
 }
 
+void BroadcastCheck::restart() {
+    m_nodes.clear();
+    m_coveredMembers.clear();
+    m_result.missingLink.reset();
+}
+
+bool BroadcastCheck::rememberMessage(std::size_t hash) {
+    if (!m_hashes.insert(hash).second) {
+        return false;
+    }
+    m_hashOrder.push_back(hash);
+    if (m_hashOrder.size() > kMaxRememberedMessages) {
+        m_hashes.erase(m_hashOrder.front());
+        m_hashOrder.pop_front();
+    }
+    return true;
+}
+
 bool BroadcastCheck::checkCoverage(const std::vector<std::string_view>& members) {
     m_result.missingLink.reset();
     if (std::ranges::equal(members, m_coveredMembers)) {
@@ -173,8 +191,10 @@ std::optional<std::size_t> BroadcastCheck::countMisses(
 }
 
 events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, base::WallTime time,
+                                                std::size_t hash,
                                                 std::span<const CapturedCopy> copies) {
     using events::MessageReach;
+    const bool isNew = rememberMessage(hash);
     const std::vector<std::string_view> members = cluster.listNodes(copies.front().to, time);
     std::set<std::string, std::less<>> senders;
     std::set<std::string, std::less<>> recipients;
@@ -203,6 +223,11 @@ events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, 
     if (*misses > 0 && !wasGossiped(copies)) {
         ++m_result.partialCount;
         return MessageReach::SomeNodes;
+    }
+    const bool lacksUsualRelay = m_result.hasRelay && senders.size() == 1;
+    if (*misses > 0 && (!isNew || origin->hasChangedSince(first) || lacksUsualRelay)) {
+        ++m_result.uncheckedCount;
+        return MessageReach::NoKnownMiss;
     }
     if (senders.size() > 1) {
         m_result.hasRelay = true;

@@ -1,11 +1,13 @@
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <unordered_set>
 #include <vector>
 
 #include "engine/capture/message_path.h"
@@ -31,6 +33,10 @@ namespace swimscope::capture {
 /// was gossiped: a copy shared a compound packet, or a sender repeated it to other nodes in a later
 /// gossip round.
 ///
+/// A node that learns old data from a push/pull can gossip it again, and the nodes that already
+/// have it do not relay it. A miss is therefore omitted if the same bytes were seen before, if the
+/// first sender has just joined, or if nodes relay other messages but not this one.
+///
 /// Memory is bounded. Performs no I/O and is not thread-safe.
 class BroadcastCheck {
 public:
@@ -38,10 +44,12 @@ public:
     void addPacket(const CapturedCluster& cluster, const Packet& packet);
     /// Notes that packets can be missing up to now.
     void addGap() { m_gapAt = m_latest; }
-    /// Counts a message whose first copy was at `time`, once no further copy is expected. `copies`
-    /// must be sorted by time and not be empty.
+    /// Continues the counts with another capture.
+    void restart();
+    /// Counts a message whose first copy was at `time`, once no further copy is expected. `hash`
+    /// identifies its bytes. `copies` must be sorted by time and not be empty.
     events::MessageReach addMessage(const CapturedCluster& cluster, base::WallTime time,
-                                    std::span<const CapturedCopy> copies);
+                                    std::size_t hash, std::span<const CapturedCopy> copies);
 
     const events::BroadcastResult& result() const { return m_result; }
 
@@ -65,6 +73,8 @@ private:
     Node* addNode(std::string_view name);
     const Node* findNode(std::string_view name) const;
     void readMembership(const Packet& packet, const Part& part);
+    /// Returns true if the hash is new.
+    bool rememberMessage(std::size_t hash);
     /// Updates BroadcastResult::missingLink.
     bool checkCoverage(const std::vector<std::string_view>& members);
     /// Returns the number of members that have missed the message, or nullopt if that is unknown.
@@ -76,6 +86,9 @@ private:
     std::map<std::string, Node, std::less<>> m_nodes;
     /// The last members between all of which the capture has packets.
     std::vector<std::string> m_coveredMembers;
+    /// The hashes of the last kMaxRememberedMessages messages.
+    std::unordered_set<std::size_t> m_hashes;
+    std::deque<std::size_t> m_hashOrder;
     base::WallTime m_latest{};
     base::WallTime m_gapAt{};
     events::BroadcastResult m_result;

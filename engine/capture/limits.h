@@ -46,5 +46,7 @@ inline constexpr std::size_t kMaxLiveMessageBytes = 2u << 20;
 /// square of the number.
 inline constexpr std::size_t kMaxCheckedNodes = 1000;
 inline constexpr std::size_t kMaxCheckedNameBytes = 1024;
+/// Number of earlier messages whose repetition BroadcastCheck recognizes.
+inline constexpr std::size_t kMaxRememberedMessages = 100'000;
 
 }  // namespace swimscope::capture

@@ -325,10 +325,12 @@ void MessageTracker::expire(base::Instant now) {
 
 void MessageTracker::checkReach(Message& message) {
     events::MessageRecord& record = message.record;
-    if (message.path.empty() || message.path.front().isTcp || record.isOutgoing()) {
+    // A TCP message has no hash.
+    if (message.path.empty() || message.hashes.empty() || record.isOutgoing()) {
         return;
     }
-    record.reach = m_broadcasts.addMessage(m_cluster, record.time, message.path);
+    record.reach =
+        m_broadcasts.addMessage(m_cluster, record.time, message.hashes.front(), message.path);
     if (record.reach != events::MessageReach::NoKnownMiss) {
         schedule(message, base::Instant::min());
     }

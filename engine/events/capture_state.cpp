@@ -53,9 +53,8 @@ BroadcastSummary describeBroadcasts(const BroadcastResult& result,
     }
     const bool hasOtherReason = result.missingLink && result.checkedCount() == 0;
     if (result.uncheckedCount > 0 && !hasOtherReason) {
-        details.push_back(base::counted(
-            result.uncheckedCount, "{0} message was omitted, because the capture may lack copies",
-            "{0} messages were omitted, because the capture may lack copies"));
+        details.push_back(base::counted(result.uncheckedCount, "{0} message could not be checked",
+                                        "{0} messages could not be checked"));
     }
     if (droppedCount > 0) {
         details.push_back(base::counted(*droppedCount, "The capture has dropped {0} packet",

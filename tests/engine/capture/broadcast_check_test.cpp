@@ -74,7 +74,7 @@ protected:
     std::vector<std::string> lost;
 };
 
-constexpr const char* kOneOmitted = "1 message was omitted, because the capture may lack copies";
+constexpr const char* kOneOmitted = "1 message could not be checked";
 
 TEST_F(BroadcastCheckTest, ALossNeedsACompoundPacketOrALaterRound) {
     probe(3);
@@ -108,8 +108,22 @@ TEST_F(BroadcastCheckTest, ARelayCompletesABroadcast) {
     gossip(1, {2, 3}, "relayed");
     gossip(2, {4, 5}, "relayed");
     gossip(1, {2, 3}, "lost");
+    gossip(2, {3, 4}, "lost");
     probe(3);
     EXPECT_THAT(read(), ElementsAre("1 of 2 broadcasts was not sent to every node"));
+}
+
+TEST_F(BroadcastCheckTest, GossipAfterARepairIsNoFurtherLoss) {
+    probe(3);
+    gossip(1, {2, 3, 4}, "repaired");
+    probe(20);
+    gossip(5, {1, 2}, "repaired");
+    gossip(1, {2, 3}, "relayed");
+    gossip(2, {4, 5}, "relayed");
+    gossip(5, {1, 2}, "from before the capture");
+    probe(3);
+    EXPECT_THAT(read(), ElementsAre("1 of 2 broadcasts was not sent to every node",
+                                    "2 messages could not be checked"));
 }
 
 TEST_F(BroadcastCheckTest, OmitsABroadcastAtEitherEndOfTheCapture) {
@@ -117,9 +131,7 @@ TEST_F(BroadcastCheckTest, OmitsABroadcastAtEitherEndOfTheCapture) {
     probe(15);
     gossip(1, {2, 3}, "later");
     probe(1);
-    EXPECT_THAT(read(),
-                ElementsAre("Broadcasts not tested",
-                            "2 messages were omitted, because the capture may lack copies"));
+    EXPECT_THAT(read(), ElementsAre("Broadcasts not tested", "2 messages could not be checked"));
 }
 
 TEST_F(BroadcastCheckTest, OmitsABroadcastThatWaitsInABacklog) {
