@@ -64,7 +64,7 @@ struct CaptureState {
     std::optional<std::uint64_t> droppedCount{};
     /// Live nodes that the filter does not admit, such as one that has joined at a new address.
     std::vector<std::string> uncoveredNodes{};
-    /// The result of the running or the last capture.
+    /// The result of all captures of the session.
     BroadcastResult broadcasts{};
 
     bool operator==(const CaptureState&) const = default;

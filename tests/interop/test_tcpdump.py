@@ -62,7 +62,7 @@ class SessionTest(TcpdumpCase):
         a.execute("sized-best b 11")
 
         state = host.request("start", "running")
-        self.assertEqual(state["checked"] + state["unchecked"], 0)
+        self.assertEqual(state["checked"] + state["unchecked"], 1)
         host.send_and_wait(b, c, 12)
         self.assertEqual(host.seen(lambda e: e.get("size") == 11), [])
 

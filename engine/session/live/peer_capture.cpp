@@ -69,8 +69,10 @@ base::Status PeerCapture::start() {
     m_traffic = *std::move(traffic);
     m_facts = {.filter = std::move(filter)};
     m_statusTime.reset();
-    m_outbox.messages().broadcasts() = {};
-    m_state = {.kind = Kind::Starting, .canStop = true};
+    m_outbox.messages().broadcasts().restart();
+    m_state = {.kind = Kind::Starting,
+               .canStop = true,
+               .broadcasts = m_outbox.messages().broadcasts().result()};
     return {};
 }
 
