@@ -20,6 +20,10 @@ base::Phrase formatBroadcastTitle(const BroadcastResult& result) {
         return base::counted(total, "{0} broadcast was sent to every node",
                              "All {0} broadcasts were sent to every node");
     }
+    if (result.partialCount > 0) {
+        return base::counted(result.partialCount, "{0} message went to only some nodes",
+                             "{0} messages went to only some nodes");
+    }
     const bool hasCandidates = result.uncheckedCount > 0;
     return hasCandidates ? base::phrase("Broadcasts not tested")
                          : base::phrase("No broadcast has been checked");
@@ -27,10 +31,11 @@ base::Phrase formatBroadcastTitle(const BroadcastResult& result) {
 
 diagnosis::Check::State findBroadcastState(const BroadcastResult& result) {
     using State = diagnosis::Check::State;
-    if (result.completeCount + result.lostCount == 0) {
+    if (result.checkedCount() == 0) {
         return result.missingLink ? State::NotChecked : State::Pending;
     }
-    return result.uncheckedCount > 0 ? State::Partial : State::Checked;
+    const bool isUncertain = result.uncheckedCount + result.partialCount > 0;
+    return isUncertain ? State::Partial : State::Checked;
 }
 
 }  // namespace
@@ -42,7 +47,10 @@ BroadcastSummary describeBroadcasts(const BroadcastResult& result,
     if (result.lostCount > 0 && !result.hasRelay) {
         details.push_back(base::phrase("No relay was seen"));
     }
-    if (result.partialCount > 0) {
+    if (result.partialCount > 0 && result.partialCount == result.checkedCount()) {
+        details.push_back(
+            base::phrase("A broadcast that no node relays can look like a direct message"));
+    } else if (result.partialCount > 0) {
         details.push_back(base::counted(
             result.partialCount, "{0} message went to only some nodes, and may be a direct message",
             "{0} messages went to only some nodes, and may be direct messages"));

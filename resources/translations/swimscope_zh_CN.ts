@@ -9950,12 +9950,6 @@
             </translation>
         </message>
         <message numerus="yes">
-            <source>{0} messages were omitted, because the capture may lack copies</source>
-            <translation>
-                <numerusform>已略过 {0} 条消息，因为抓包可能缺少其副本</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
             <source>The capture has dropped {0} packets</source>
             <translation>
                 <numerusform>抓包已丢弃 {0} 个数据包</numerusform>
@@ -10036,6 +10030,26 @@
         <message>
             <source>Cannot capture in a remote or attached session. Run tcpdump on the host of a node, and open its file.</source>
             <translation>无法在远程会话或附加会话中捕获。请在节点所在的主机上运行 tcpdump，然后打开其文件。</translation>
+        </message>
+        <message>
+            <source>A broadcast that no node relays can look like a direct message</source>
+            <translation>没有节点转发的广播可能看起来像直接消息</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} messages went to only some nodes</source>
+            <translation>
+            <numerusform>{0} 条消息只发送到部分节点</numerusform>
+        </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} messages could not be checked</source>
+            <translation>
+            <numerusform>{0} 条消息无法检查</numerusform>
+        </translation>
+        </message>
+        <message>
+            <source>Lost broadcast</source>
+            <translation>丢失的广播</translation>
         </message>
     </context>
     <context>
@@ -16265,10 +16279,6 @@ links down</source>
             <source>+%1 ms</source>
             <translation>+%1 毫秒</translation>
         </message>
-        <message>
-            <source>Lost broadcast · %1</source>
-            <translation>广播丢失 · %1</translation>
-        </message>
     </context>
     <context>
         <name>CellDetailsView</name>
@@ -16661,12 +16671,12 @@ links down</source>
             <translation>广播丢失</translation>
         </message>
         <message>
-            <source>Show lost broadcasts</source>
-            <translation>显示丢失的广播</translation>
-        </message>
-        <message>
             <source>%1.</source>
             <translation>%1。</translation>
+        </message>
+        <message>
+            <source>Show these messages</source>
+            <translation>显示这些消息</translation>
         </message>
     </context>
     <context>

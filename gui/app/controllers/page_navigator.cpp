@@ -117,10 +117,11 @@ void PageNavigator::connectPages() {
             &SessionBridge::setFindingAcknowledged);
     connect(&pages, &SessionPages::findingRequested, this, &PageNavigator::showFinding);
     connect(&pages, &SessionPages::incidentListRequested, this, [this] { showTab(Tab::Timeline); });
-    connect(&pages.overview(), &OverviewView::lostBroadcastsRequested, this, [this] {
-        showTab(Tab::Cluster);
-        m_widgets.pages->messages().showLostBroadcasts();
-    });
+    connect(&pages.overview(), &OverviewView::messagesRequested, this,
+            [this](events::MessageReach reach) {
+                showTab(Tab::Cluster);
+                m_widgets.pages->messages().showMessages(reach);
+            });
     connect(&pages.nodes(), &NodesPane::detailsRequested, this, &PageNavigator::showDetails);
     connect(&pages.nodes(), &NodesPane::memberViewRequested, this,
             &PageNavigator::showReportedState);

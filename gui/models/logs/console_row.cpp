@@ -81,12 +81,6 @@ QStringList nameMessageReach(events::MessageReach reach) {
     return {};
 }
 
-QString formatMessageNote(const events::MessageRecord& message) {
-    const QString result = translatePhrase(events::formatMessageResult(message));
-    const bool isLost = message.reach == events::MessageReach::LostBroadcast;
-    return isLost ? ConsoleRow::tr("Lost broadcast · %1").arg(result) : result;
-}
-
 base::Phrase labelSummarizedKind(swim::State state) {
     if (state == swim::State::Alive) {
         return events::describeKind(events::JournalKind::Recovered).label;
@@ -181,7 +175,7 @@ QString ConsoleRow::formatMessage(const events::MessageRecord& shown, int column
         case Detail:
             return translatePhrase(events::previewMessage(shown, kMessagePreviewChars));
         case Note:
-            return formatMessageNote(shown);
+            return translatePhrase(events::formatMessageResult(shown));
         case Call:
             return QLatin1String(events::messageCallbackName(shown));
         default:

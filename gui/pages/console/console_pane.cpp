@@ -225,9 +225,10 @@ void ConsolePane::setCaptureAction(QAction& action) {
     connect(&action, &QAction::changed, this, &ConsolePane::refresh);
 }
 
-void ConsolePane::showLostBroadcasts() {
+void ConsolePane::showMessages(events::MessageReach reach) {
     m_showMessages->setChecked(true);
-    m_filter->setText(QStringLiteral("reach:lost"));
+    m_filter->setText(
+        QLatin1String(reach == events::MessageReach::LostBroadcast ? "reach:lost" : "reach:some"));
 }
 
 void ConsolePane::followNewRows() {

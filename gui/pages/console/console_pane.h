@@ -46,8 +46,8 @@ public:
     void setSendContext(const events::SendContext& context);
     /// Sets the action that is offered until the first message, and in the inspector.
     void setCaptureAction(QAction& action);
-    /// Sets the filters so that they list the lost broadcasts.
-    void showLostBroadcasts();
+    /// Sets the filters so that they list the messages with `reach`, which must be a miss.
+    void showMessages(events::MessageReach reach);
 
     ExportTable exportRows(RowScope which) const override;
     /// Unlike an export, has the payload of a message in the notation.

@@ -68,6 +68,15 @@ ListSection::Item makeBroadcastItem(const events::CaptureState& capture) {
     return item;
 }
 
+/// Returns the kind of the missed messages that the title of the result counts.
+events::MessageReach findCountedReach(const events::BroadcastResult& result) {
+    if (result.lostCount > 0) {
+        return events::MessageReach::LostBroadcast;
+    }
+    const bool hasOnlyPartial = result.partialCount > 0 && result.completeCount == 0;
+    return hasOnlyPartial ? events::MessageReach::SomeNodes : events::MessageReach::NoKnownMiss;
+}
+
 }  // namespace
 
 OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& session,
@@ -95,8 +104,9 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     m_pools = new ListSection(body, QStringLiteral("overviewPools"), tr("Gossip pools"));
     m_checks = new ListSection(body, QStringLiteral("overviewChecks"), tr("Checks"));
     m_showLost = makeButton(body, QStringLiteral("overviewLost"), "link");
-    m_showLost->setText(tr("Show lost broadcasts"));
-    connect(m_showLost, &QPushButton::clicked, this, &OverviewView::lostBroadcastsRequested);
+    m_showLost->setText(tr("Show these messages"));
+    connect(m_showLost, &QPushButton::clicked, this,
+            [this] { Q_EMIT messagesRequested(findCountedReach(m_session.capture().broadcasts)); });
     m_capture = new CaptureOffer(body, QStringLiteral("overviewCapture"), QBoxLayout::TopToBottom);
     QLayout* broadcasts = makeColumnLayout(nullptr, {{m_showLost, 0, Qt::AlignLeft}, m_capture},
                                            {.margins = {kCheckIndent, 0, 0, 0}, .spacing = 4});
@@ -263,7 +273,8 @@ void OverviewView::showChecks() {
         }
         add(item);
     }
-    m_showLost->setVisible(hasResult && m_session.capture().broadcasts.lostCount > 0);
+    m_showLost->setVisible(hasResult && findCountedReach(m_session.capture().broadcasts) !=
+                                            events::MessageReach::NoKnownMiss);
     m_capture->setRelevant(untestedBroadcasts != nullptr || hasResult);
     m_pools->setLines(pools.split(QLatin1Char('\n')));
     m_checks->setItems(checks);

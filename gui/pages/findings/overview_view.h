@@ -2,6 +2,7 @@
 
 #include <QList>
 
+#include "engine/events/message_record.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;
@@ -32,8 +33,8 @@ Q_SIGNALS:
     void findingRequested(const QString& id);
     /// Emitted to show the list of all incidents.
     void listRequested();
-    /// Emitted to list the broadcasts that were not sent to every node.
-    void lostBroadcastsRequested();
+    /// Emitted to list the messages that were not sent to every node.
+    void messagesRequested(events::MessageReach reach);
 
 private:
     struct IncidentRow {

@@ -55,6 +55,8 @@ protected:
             for (const events::FeedRecord& record : step.records) {
                 const auto* message = record.as<events::MessageRecord>();
                 if (message && message->reach == events::MessageReach::LostBroadcast) {
+                    EXPECT_THAT(events::formatMessageResult(*message).english(),
+                                testing::StartsWith("Lost broadcast"));
                     lost.emplace_back(base::asText(*message->payload));
                 }
             }
@@ -99,8 +101,8 @@ TEST_F(BroadcastCheckTest, ARepeatedDirectMessageIsNoBroadcast) {
     }
     probe(3);
     EXPECT_THAT(read(),
-                ElementsAre("No broadcast has been checked",
-                            "3 messages went to only some nodes, and may be direct messages"));
+                ElementsAre("3 messages went to only some nodes",
+                            "A broadcast that no node relays can look like a direct message"));
 }
 
 TEST_F(BroadcastCheckTest, ARelayCompletesABroadcast) {

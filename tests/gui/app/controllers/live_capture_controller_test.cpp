@@ -177,6 +177,9 @@ private Q_SLOTS:
         report(events::CaptureState{.kind = Kind::Running, .broadcasts = {.completeCount = 9}});
         QCOMPARE(shownText("overviewChecks0"), "All 9 broadcasts were sent to every node");
         QVERIFY(!isShown("overviewLost"));
+        report(events::CaptureState{.broadcasts = {.partialCount = 10}});
+        QCOMPARE(shownText("overviewChecks0"), "10 messages went to only some nodes");
+        QVERIFY(isShown("overviewLost"));
         // The result remains after the capture.
         report(events::CaptureState{.broadcasts = {.completeCount = 9, .lostCount = 1}});
         QCOMPARE(shownText("overviewChecks0"), "1 of 10 broadcasts was not sent to every node");
