@@ -292,6 +292,7 @@ func main() {
 	extra := flag.Int("extra", 0, "number of extra in-process nodes on the following ports")
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
 	retransmits := flag.Int("retransmits", 20, "number of copies of each broadcast")
+	compresses := flag.Bool("compress", true, "compress the packets of the main node")
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
@@ -317,6 +318,7 @@ func main() {
 	if err := setLabel(config, *label, *skipLabel); err != nil {
 		fail(err)
 	}
+	config.EnableCompression = *compresses
 	config.Delegate, config.Events, config.Conflict = p, p, p
 	if *isTraced {
 		t := tracer{p}
