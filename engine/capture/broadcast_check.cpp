@@ -173,21 +173,21 @@ std::optional<std::size_t> BroadcastCheck::countMisses(
         }
     }
     std::size_t misses = 0;
-    bool hasSilentNode = false;
+    bool hasUnknownNode = false;
     for (const std::string_view name : members) {
         const Node& node = *findNode(name);
-        const bool hasCopy = senders.contains(name) || recipients.contains(name);
-        if (hasCopy || node.hasChangedSince(first)) {
+        if (recipients.contains(name) || node.hasChangedSince(first)) {
             continue;
         }
-        if (node.isSteady(first, last)) {
+        if (node.isSteady(first, last) && !senders.contains(name)) {
             ++misses;
         } else {
-            hasSilentNode = true;
+            hasUnknownNode = true;
         }
     }
-    // A silent node can have crashed, or can have missed the message.
-    return misses == 0 && hasSilentNode ? std::nullopt : std::optional(misses);
+    // A silent node can have crashed. A sender without a copy has either written the same bytes, or
+    // has missed them until a push/pull.
+    return misses == 0 && hasUnknownNode ? std::nullopt : std::optional(misses);
 }
 
 events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, base::WallTime time,
@@ -197,7 +197,8 @@ events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, 
     const bool isNew = rememberMessage(hash);
     const std::vector<std::string_view> members = cluster.listNodes(copies.front().to, time);
     std::set<std::string, std::less<>> senders;
-    std::set<std::string, std::less<>> recipients;
+    // The first sender needs no copy.
+    std::set<std::string, std::less<>> recipients{cluster.findName(copies.front().from)};
     for (const CapturedCopy& copy : copies) {
         senders.insert(cluster.findName(copy.from));
         recipients.insert(cluster.findName(copy.to));
@@ -216,7 +217,7 @@ events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, 
     if (isCovered && isWhole && hasSteadyOrigin) {
         misses = countMisses(members, senders, recipients, first, last);
     }
-    if (!misses) {
+    if (!misses || (*misses > 0 && !isNew)) {
         ++m_result.uncheckedCount;
         return MessageReach::NoKnownMiss;
     }
@@ -225,7 +226,7 @@ events::MessageReach BroadcastCheck::addMessage(const CapturedCluster& cluster, 
         return MessageReach::SomeNodes;
     }
     const bool lacksUsualRelay = m_result.hasRelay && senders.size() == 1;
-    if (*misses > 0 && (!isNew || origin->hasChangedSince(first) || lacksUsualRelay)) {
+    if (*misses > 0 && (origin->hasChangedSince(first) || lacksUsualRelay)) {
         ++m_result.uncheckedCount;
         return MessageReach::NoKnownMiss;
     }

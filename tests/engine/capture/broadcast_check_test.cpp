@@ -128,6 +128,15 @@ TEST_F(BroadcastCheckTest, GossipAfterARepairIsNoFurtherLoss) {
                                     "2 messages could not be checked"));
 }
 
+TEST_F(BroadcastCheckTest, AQuickRepairIsNoCompleteBroadcast) {
+    probe(3);
+    gossip(1, {2, 3, 4}, "repaired");
+    probe(5);
+    gossip(5, {1, 2}, "repaired");
+    probe(3);
+    EXPECT_THAT(read(), ElementsAre("Broadcasts not tested", kOneOmitted));
+}
+
 TEST_F(BroadcastCheckTest, OmitsABroadcastAtEitherEndOfTheCapture) {
     gossip(1, {2, 3}, "earlier");
     probe(15);
