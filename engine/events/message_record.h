@@ -215,7 +215,7 @@ struct MessageRecord {
     /// Oldest first. Empty unless the packets between peers are visible, as in a capture or the
     /// demo. Shorter than `copyCount` beyond the limits in capture/limits.h.
     std::vector<Transmission> transmissions{};
-    /// Set only in the last update. It is not recorded.
+    /// Set only in the last update.
     MessageReach reach = MessageReach::NoKnownMiss;
     /// Why evidence can be missing, as a sentence without a period. Can be empty.
     base::Phrase caveat{};

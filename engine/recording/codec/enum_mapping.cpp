@@ -232,6 +232,18 @@ std::optional<pb::MessageDirection> toWire(events::MessageDirection value) {
     return std::nullopt;
 }
 
+std::optional<pb::MessageReach> toWire(events::MessageReach value) {
+    switch (value) {
+        case events::MessageReach::NoKnownMiss:
+            return pb::MESSAGE_REACH_NO_KNOWN_MISS;
+        case events::MessageReach::LostBroadcast:
+            return pb::MESSAGE_REACH_LOST_BROADCAST;
+        case events::MessageReach::SomeNodes:
+            return pb::MESSAGE_REACH_SOME_NODES;
+    }
+    return std::nullopt;
+}
+
 std::optional<pb::Verdict> toWire(diagnosis::Verdict value) {
     switch (value) {
         case diagnosis::Verdict::Unknown:

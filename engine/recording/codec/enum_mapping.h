@@ -23,6 +23,7 @@ std::optional<pb::CheckKind> toWire(poller::CheckKind value);
 std::optional<pb::CheckReply> toWire(poller::CheckReply value);
 std::optional<pb::ProbeKind> toWire(swim::ProbeKind value);
 std::optional<pb::MessageDirection> toWire(events::MessageDirection value);
+std::optional<pb::MessageReach> toWire(events::MessageReach value);
 std::optional<pb::Verdict> toWire(diagnosis::Verdict value);
 std::optional<pb::Severity> toWire(diagnosis::Severity value);
 std::optional<pb::FindingState> toWire(diagnosis::FindingState value);

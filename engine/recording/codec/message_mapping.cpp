@@ -132,6 +132,7 @@ void map(Mapper& mapper, pb::MessageRecord& pb, events::MessageRef& message) {
     PB_REPEATED(addressees, addressees);
     PB_FIELD(is_pending, isPending);
     PB_FIELD(error, error);
+    PB_FIELD(reach, reach);
     mapMessageEvidence(mapper, pb, value);
     message = std::move(record);
 }

@@ -105,10 +105,11 @@ using OmittedEvents =
     std::tuple<swim::MessageReceived, app_protocols::AppMessage, app_protocols::UserEvent,
                app_protocols::QueryReceived, app_protocols::QueryResponse,
                app_protocols::QueryFinished, poller::PollerResult, events::MemberListing,
-               events::LocalNodeSample, events::JournalHistory, events::SessionNotice,
-               app_protocols::StatusChanged, poller::InputRejected, swim::NodeLeft,
-               swim::NodeUpdated, swim::NodeNameConflict, swim::NodeReaped, swim::SelfRefuted,
-               swim::UdpBlocked, swim::HealthChanged, swim::PushPullDone, swim::PeerInputRejected>;
+               events::LocalNodeSample, events::CaptureState, events::JournalHistory,
+               events::SessionNotice, app_protocols::StatusChanged, poller::InputRejected,
+               swim::NodeLeft, swim::NodeUpdated, swim::NodeNameConflict, swim::NodeReaped,
+               swim::SelfRefuted, swim::UdpBlocked, swim::HealthChanged, swim::PushPullDone,
+               swim::PeerInputRejected>;
 
 template <typename Event, typename... Omitted>
 constexpr bool isOmitted(std::tuple<Omitted...>*) {
