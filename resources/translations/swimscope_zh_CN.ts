@@ -10038,14 +10038,14 @@
         <message numerus="yes">
             <source>{0} messages went to only some nodes</source>
             <translation>
-            <numerusform>{0} 条消息只发送到部分节点</numerusform>
-        </translation>
+                <numerusform>{0} 条消息只发送到部分节点</numerusform>
+            </translation>
         </message>
         <message numerus="yes">
             <source>{0} messages could not be checked</source>
             <translation>
-            <numerusform>{0} 条消息无法检查</numerusform>
-        </translation>
+                <numerusform>{0} 条消息无法检查</numerusform>
+            </translation>
         </message>
         <message>
             <source>Lost broadcast</source>
