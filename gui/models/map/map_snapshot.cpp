@@ -226,8 +226,14 @@ private:
             m_sides.clear();
             return;
         }
+        // All sides are named in the same way, by their tag values or else by numbers.
+        const bool followsTag = std::ranges::all_of(
+            bySide, [this](const auto& entry) { return isTagGroup(entry.second); });
         for (const auto& [side, nodes] : bySide) {
-            m_map.groups << MapGroup{nameSide(side, nodes), nodes};
+            const QString title =
+                followsTag ? TextFormat::escapeName(readGroupTag(*m_records[nodes[0]], m_groupTag))
+                           : MapText::tr("Group %1").arg(side + 1);
+            m_map.groups << MapGroup{title, nodes};
             if (m_map.localNode && m_sides.value(m_map.nodes[*m_map.localNode].name, -1) == side) {
                 m_map.groups.last().nodes.prepend(*m_map.localNode);
             }
@@ -238,11 +244,10 @@ private:
         }
     }
 
-    /// Uses the tag value that exactly the nodes of a group have, or else a number.
-    QString nameSide(int side, const QList<int>& nodes) const {
+    /// Returns true if exactly `nodes` have one value of the tag.
+    bool isTagGroup(const QList<int>& nodes) const {
         const std::string_view value = readGroupTag(*m_records[nodes[0]], m_groupTag);
-        const bool matchesTag = !value.empty() && splitByTag(m_peers).at(value) == nodes;
-        return matchesTag ? TextFormat::escapeName(value) : MapText::tr("Group %1").arg(side + 1);
+        return !value.empty() && splitByTag(m_peers).at(value) == nodes;
     }
 
     bool crossesPartition(const NodeName& from, const NodeName& to) const {

@@ -153,12 +153,46 @@ private:
         const QPen pen(withOpacity(m_colors.series1, 0.07), m_layout.bandWidth, Qt::SolidLine,
                        Qt::RoundCap);
         for (const PlacedGroup& placed : m_layout.groups) {
-            QPainterPath arc;
-            arc.addPolygon(placed.arc);
-            m_painter.strokePath(arc, pen);
+            if (!m_map.partition) {
+                QPainterPath arc;
+                arc.addPolygon(placed.arc);
+                m_painter.strokePath(arc, pen);
+            } else if (findSide(placed.group.nodes.value(0, -1))) {
+                paintRegion(placed.arc);
+            }
             paintBox(placed.title, placed.title.height() / 2, withOpacity(m_colors.series1, 0.1));
             paintText(placed.title, placed.group.title, mapTagFont(), m_colors.text2);
         }
+    }
+
+    /// Fills one side of a partition. An outline would cross the labels.
+    void paintRegion(const QList<QPointF>& arc) {
+        m_painter.setPen(QPen(m_colors.infoTint, m_layout.bandWidth, Qt::SolidLine, Qt::RoundCap,
+                              Qt::RoundJoin));
+        m_painter.setBrush(m_colors.infoTint);
+        m_painter.drawPolygon(arc);
+    }
+
+    /// Returns the side of the partition that has `node`, if there is one.
+    std::optional<int> findSide(int node) const {
+        for (int side = 0; m_map.partition && side < m_map.partition->groupCount; ++side) {
+            if (m_map.groups[side].nodes.contains(node)) {
+                return side;
+            }
+        }
+        return std::nullopt;
+    }
+
+    bool isAcrossPartition(int node) const {
+        const std::optional<int> side = findSide(node);
+        const std::optional<int> localSide = findSide(m_map.localNode.value_or(-1));
+        return side && localSide && side != localSide;
+    }
+
+    /// A finding replaces the glyph of an alive node. Any other state is a warning in itself.
+    static Glyph chooseGlyph(const MapNode& node) {
+        const bool showsFinding = node.state == MemberState::Alive && node.hasFinding();
+        return showsFinding ? severityGlyph(node.findingSeverity) : severityGlyph(node.state);
     }
 
     /// All links of a large ring would fill it, so it has only those of the selected nodes.
@@ -231,8 +265,7 @@ private:
         }
     }
 
-    /// The glyph in the center always shows the state. The area around it shows the delivery of a
-    /// selected message, and otherwise repeats the state.
+    /// The area around the glyph shows the delivery of a selected message, or else the state.
     void paintDisc(const PlacedNode& placed, const MapNode& node) {
         const QRectF& body = placed.body;
         const double radius = body.width() / 2;
@@ -250,7 +283,7 @@ private:
         }
         const double glyphSide = std::max(radius * 0.9, 9.0);
         paintGlyph(m_painter, makeRectAround(body.center(), {glyphSide, glyphSide}),
-                   severityGlyph(node.state), m_map.isStale);
+                   chooseGlyph(node), m_map.isStale);
         double reach = radius + 3;
         if (node.timer) {
             paintTimerRing(m_painter, body.center(), reach - 1, node.timer->share, hue);
@@ -260,30 +293,29 @@ private:
             paintBox(growMapRect(body, reach - radius), reach, Qt::NoBrush,
                      QPen(m_colors.focus, 2));
         }
-        paintBadges(growMapRect(body, -radius / 6), node);
-        paintInjectedFault(body, node.injectedFault);
+        paintReceiptBadge(growMapRect(body, -radius / 6), node);
+        paintInjectedFault(placed, node.injectedFault);
     }
 
-    /// As in the lessons, a dashed outline and a word show the truth, and the color the belief.
-    void paintInjectedFault(const QRectF& body, const QString& fault) {
+    /// The word shows the fault that the user has caused, whatever the cluster has detected.
+    void paintInjectedFault(const PlacedNode& placed, const QString& fault) {
         if (fault.isEmpty()) {
             return;
         }
-        paintBox(growMapRect(body, 3), body.width(), Qt::NoBrush,
-                 QPen(m_colors.text, 1.5, Qt::DashLine));
         const QSizeF size(measureMapText(fault, mapTagFont()) + 10, kMapLineHeight);
-        const QRectF tag = makeRectAround({body.center().x(), body.bottom() + 2}, size);
+        QRectF tag = makeRectAround({placed.body.center().x(), placed.body.bottom() + 2}, size);
+        // A long word extends away from the node's label.
+        if (placed.alignment == Qt::AlignLeft) {
+            tag.moveRight(std::min(tag.right(), placed.label.left() - 3));
+        } else {
+            tag.moveLeft(std::max(tag.left(), placed.label.right() + 3));
+        }
         paintBox(tag, size.height() / 2, m_colors.text);
         paintText(tag, fault, mapTagFont(), m_colors.surface);
     }
 
-    void paintBadges(const QRectF& body, const MapNode& node) {
+    void paintReceiptBadge(const QRectF& body, const MapNode& node) {
         const QSizeF size = kBadge.boundedTo(body.size() * 0.75);
-        if (node.hasFinding()) {
-            const QRectF badge = makeRectAround(body.topLeft(), size);
-            paintBox(badge, size.width(), m_colors.surface);
-            paintGlyph(m_painter, badge, severityGlyph(node.findingSeverity));
-        }
         const Status receipt = m_receipts.value(node.name, Status::Unknown);
         if (receipt == Status::Confirmed || receipt == Status::Failed) {
             const QRectF badge = makeRectAround(body.topRight(), size);
@@ -293,8 +325,11 @@ private:
     }
 
     /// Returns the state and the timer or the RTT, or only the more important one.
-    QString describeNode(const MapNode& node, double width) const {
-        QString value = node.losesPings ? MapText::tr("no ack") : node.rttText;
+    QString describeNode(int index, double width) const {
+        const MapNode& node = m_map.nodes[index];
+        // An RTT would contradict the line between the sides.
+        const QString rtt = isAcrossPartition(index) ? QString() : node.rttText;
+        QString value = node.losesPings ? MapText::tr("no ack") : rtt;
         if (node.timer) {
             value = MapText::tr("at most %1 s").arg(node.timer->remaining.count());
         }
@@ -321,7 +356,7 @@ private:
         }
         paintText(nameRect, node.label(), m_nameFont,
                   node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
-        QString detail = describeNode(node, detailRect.width());
+        QString detail = describeNode(placed.node, detailRect.width());
         QColor color = m_colors.text2;
         if (node.state != MemberState::Alive) {
             color = findColors(node.state).text;
@@ -373,7 +408,7 @@ private:
         // The other packets have labels.
         if (m_scene.hasPackets) {
             for (const auto& [color, text] :
-                 {std::pair(m_colors.series1, MapText::tr("Ping or ack")),
+                 {std::pair(packetColor(capture::PacketKind::Probe), MapText::tr("Ping or ack")),
                   std::pair(packetColor(capture::PacketKind::PushPull), MapText::tr("Push/pull")),
                   std::pair(m_messageColor, MapText::tr("Message"))}) {
                 if (measureMapText(text, m_detailFont) + kMapSideMargin > row.width()) {
@@ -409,13 +444,10 @@ private:
     void paintSquareReceipt(const QRectF& body, const MapNode& node) {
         const QRectF core =
             makeRectAround(body.center(), body.size() * (node.isUnhealthy() ? 0.75 : 0.45));
-        const bool showsFinding = node.state == MemberState::Alive && node.hasFinding();
         paintReceiptShape(m_painter, growMapRect(body, -0.5), body.width() / 5,
                           m_receipts[node.name]);
         paintBox(growMapRect(core, 0.5), core.width(), m_colors.surface);
-        paintGlyph(m_painter, core,
-                   showsFinding ? severityGlyph(node.findingSeverity) : severityGlyph(node.state),
-                   m_map.isStale);
+        paintGlyph(m_painter, core, chooseGlyph(node), m_map.isStale);
     }
 
     void paintSquare(const PlacedNode& placed, const MapNode& node) {
@@ -594,9 +626,7 @@ QRectF PacketSprite::bounds() const {
 void PacketSprite::paint(QPainter& painter) const {
     constexpr double kRoutineOpacity = 0.6;
     constexpr double kTrailOpacity = 0.3;
-    // A probe has the color of the links that it measures.
-    const QColor color =
-        m_packet.kind == capture::PacketKind::Probe ? theme().series1 : packetColor(m_packet.kind);
+    const QColor color = packetColor(m_packet.kind);
     const QPointF head = m_trail.p2();
     const QPointF side = QLineF::fromPolar(kMapPacketRadius, m_trail.angle() + 90).p2();
     painter.setOpacity(m_opacity * (m_packet.isDot() ? kRoutineOpacity : 1));

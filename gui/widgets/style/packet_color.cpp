@@ -7,7 +7,6 @@ namespace swimscope::gui {
 QColor packetColor(capture::PacketKind kind) {
     switch (kind) {
         case capture::PacketKind::Probe:
-            return theme().text2;
         case capture::PacketKind::IndirectProbe:
             return theme().series1;
         case capture::PacketKind::PushPull:

@@ -202,6 +202,26 @@ private Q_SLOTS:
         }
     }
 
+    void showsNoRttAcrossAPartition() {
+        MapScene scene = makeScene(7, "partition", kPane);
+        scene.map.groups[0].nodes.prepend(0);
+        scene.layout = layOutMap(scene.map, makeMapMetrics(kPane, scene.host));
+        QCOMPARE(listTexts(scene, kPane).count("12.4 ms"), 3);
+    }
+
+    void addsNoMarkForTheFindingOfADeadNode() {
+        MapScene scene = makeScene(7, "zones", kPane);
+        const auto render = [&scene](MemberState state, swimscope::diagnosis::Severity severity) {
+            scene.map.nodes[1].state = state;
+            scene.map.nodes[1].findingSeverity = severity;
+            return swimscope::gui::test::renderImage(
+                kPane, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
+        };
+        using enum swimscope::diagnosis::Severity;
+        QVERIFY(render(MemberState::Dead, Warning) == render(MemberState::Dead, Info));
+        QVERIFY(render(MemberState::Alive, Warning) != render(MemberState::Alive, Info));
+    }
+
     void showsThirtyNames() {
         const MapScene scene = makeScene(30, "zones", kPane);
         const QStringList texts = listTexts(scene, kPane);
