@@ -3,7 +3,9 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QMenu>
+#include <QStackedWidget>
 #include <QToolButton>
+#include <algorithm>
 #include <utility>
 
 #include "engine/session/demo/demo_identity.h"
@@ -19,6 +21,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/inspector/inspector.h"
+#include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/table_page.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -34,7 +37,9 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
       m_navigator(navigator),
       m_menu(makeWidget<QMenu>(widgets.demoButton, QStringLiteral("demoMenu"))),
       m_examples(&menus.addSubmenu(WindowMenus::Section::LocalNode,
-                                   {"demoExamplesMenu", tr("Add &your program to the demo")})) {
+                                   {"demoExamplesMenu", tr("Add &your program to the demo")})),
+      m_healButton(
+          makeToolButton(widgets.pages, QStringLiteral("demoHeal"), Qt::ToolButtonTextOnly)) {
     const QAction* demo =
         menus.add(WindowMenus::Section::LabStart,
                   {"actionDemo", tr("Start &demo cluster"), "", "nodes"}, [this] { start(); });
@@ -46,6 +51,17 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
     button.setMenu(m_menu);
     button.setPopupMode(QToolButton::InstantPopup);
     m_menu->setToolTipsVisible(true);
+    m_healButton->setText(tr("Heal"));
+    m_healButton->setAccessibleName(m_healButton->text());
+    m_healButton->setToolTip(tr("End the partition and the packet loss, and resume frozen nodes"));
+    widgets.pages->nodes().addTool(m_healButton);
+    setTabOrderFromLayout(*widgets.centralStack);
+    connect(m_healButton, &QToolButton::clicked, this, [this] {
+        // The button disappears, and Qt would pass the focus on as for the Tab key.
+        m_widgets.demoButton->setFocus();
+        cluster().heal();
+        markFaults();
+    });
     connect(m_examples, &QMenu::aboutToShow, this, &DemoController::fillExamples);
     connect(m_menu, &QMenu::aboutToShow, this, &DemoController::fillMenu);
     connect(widgets.pages, &SessionPages::rowMenuAboutToShow, this, &DemoController::fillRowMenu);
@@ -109,6 +125,7 @@ void DemoController::updateButton() {
     m_examples->menuAction()->setVisible(hasCluster);
     setDisabledReason(button, firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
                                            m_bridge.status().commandBlockReason()}));
+    m_healButton->setVisible(hasCluster && button.isEnabled() && canHeal());
     if (!hasCluster) {
         m_menu->close();
         m_menu->clear();
@@ -131,6 +148,7 @@ void DemoController::markFaults() {
         }
     }
     m_bridge.nodes().setInjectedFaults(faults);
+    updateButton();
 }
 
 void DemoController::fillMenu() {
@@ -151,7 +169,9 @@ void DemoController::fillMenu() {
         setDisabledReason(*partition, tr("The cluster is already partitioned"));
     }
     m_menu->addSeparator();
-    addRepairs();
+    for (const session::DemoNode& node : cluster().nodes()) {
+        addRestart(*m_menu, node);
+    }
     m_menu->addSeparator();
     addRelaySwitch();
 }
@@ -199,23 +219,11 @@ void DemoController::addRestart(QMenu& menu, const session::DemoNode& node) {
             [this, node] { showResult(cluster().restart(node.name)); });
 }
 
-void DemoController::addRepairs() {
-    bool canHeal = cluster().isPartitioned();
-    for (const session::DemoNode& node : cluster().nodes()) {
-        if (node.state == NodeState::Lossy || node.state == NodeState::Frozen) {
-            canHeal = true;
-        }
-        addRestart(*m_menu, node);
-    }
-    QAction* heal =
-        addItem(*m_menu, "demoHeal", tr("Heal"),
-                tr("End the partition and the packet loss, and resume frozen nodes"), [this] {
-                    cluster().heal();
-                    markFaults();
-                });
-    if (!canHeal) {
-        setDisabledReason(*heal, tr("The cluster has no partition, packet loss or frozen node"));
-    }
+bool DemoController::canHeal() const {
+    const auto hasCurableFault = [](const session::DemoNode& node) {
+        return node.state == NodeState::Lossy || node.state == NodeState::Frozen;
+    };
+    return cluster().isPartitioned() || std::ranges::any_of(cluster().nodes(), hasCurableFault);
 }
 
 void DemoController::addRelaySwitch() {

@@ -10,6 +10,7 @@
 
 class QAction;
 class QMenu;
+class QToolButton;
 
 namespace swimscope::gui {
 
@@ -50,7 +51,7 @@ private:
     /// Adds the faults that apply to `node`, or without a node those of findTarget().
     void addFaults(QMenu& menu, const session::DemoNode* node);
     void addRestart(QMenu& menu, const session::DemoNode& node);
-    void addRepairs();
+    bool canHeal() const;
     void addRelaySwitch();
     void fillExamples();
     QAction* addItem(QMenu& menu, const char* objectName, const QString& text,
@@ -68,6 +69,7 @@ private:
     PageNavigator& m_navigator;
     QMenu* m_menu;
     QMenu* m_examples;
+    QToolButton* m_healButton;
     QMetaObject::Connection m_broadcastConnection;
 };
 

@@ -112,6 +112,17 @@ void PageNavigator::connectPages() {
             m_widgets.toolBar->tabs->setFocus();
         }
     });
+    // Projector mode hides the tabs.
+    auto* back = new QAction(tr("Show cluster"), this);
+    back->setObjectName(QStringLiteral("projectorShowCluster"));
+    back->setVisible(false);
+    m_widgets.bannerBar->insertAction(m_widgets.bannerBar->actions().last(), back);
+    const auto updateBack = [this, back, &pages] {
+        back->setVisible(m_layout.isProjectorMode() && pages.currentTab() != Tab::Cluster);
+    };
+    connect(back, &QAction::triggered, this, [this] { showTab(Tab::Cluster); });
+    connect(this, &PageNavigator::pageShown, back, updateBack);
+    connect(&m_layout, &WindowLayout::sessionVisibilityChanged, back, updateBack);
     connect(m_widgets.headline, &HeadlineBar::clicked, this, &PageNavigator::showHeadlinePage);
     connect(m_widgets.headline, &HeadlineBar::acknowledgeRequested, &m_bridge,
             &SessionBridge::setFindingAcknowledged);

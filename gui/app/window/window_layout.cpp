@@ -10,6 +10,8 @@
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
+#include "gui/pages/cluster/cluster_page.h"
+#include "gui/pages/frame/session_pages.h"
 #include "gui/widgets/style/projector_style.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -19,7 +21,11 @@ WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMain
       m_widgets(parts),
       m_menus(menus),
       m_window(window),
-      m_exitProjectorShortcut(new QShortcut(Qt::Key_Escape, &window)) {
+      m_exitProjectorShortcut(new QShortcut(Qt::Key_Escape, &window)),
+      m_exitProjectorAction(parts.bannerBar->addAction(tr("Exit projector mode"), this,
+                                                       [this] { setProjectorMode(false); })) {
+    m_exitProjectorAction->setObjectName(QStringLiteral("exitProjector"));
+    m_exitProjectorAction->setVisible(false);
     m_exitProjectorShortcut->setObjectName(QStringLiteral("leaveProjector"));
     m_exitProjectorShortcut->setEnabled(false);
     connect(m_exitProjectorShortcut, &QShortcut::activated, this,
@@ -45,6 +51,9 @@ QString WindowLayout::noPagesReason() const {
 }
 
 void WindowLayout::setSessionVisible(bool visible) {
+    if (!visible) {
+        setProjectorMode(false);
+    }
     m_sessionVisible = visible;
     m_widgets.centralStack->setCurrentIndex(visible ? 1 : 0);
     m_widgets.bannerBar->setVisible(visible);
@@ -61,6 +70,8 @@ void WindowLayout::setProjectorMode(bool on) {
     m_window.menuBar()->setVisible(!on);
     m_window.statusBar()->setVisible(!on);
     m_exitProjectorShortcut->setEnabled(on);
+    m_exitProjectorAction->setVisible(on);
+    m_widgets.pages->cluster().setProjectorMode(on);
     setSessionVisible(m_sessionVisible);
     setFullScreen(on);
 }

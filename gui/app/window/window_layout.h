@@ -3,6 +3,7 @@
 #include <QObject>
 #include <optional>
 
+class QAction;
 class QMainWindow;
 class QShortcut;
 
@@ -25,7 +26,7 @@ public:
     /// Returns why actions on the session pages are disabled, or an empty string.
     QString noPagesReason() const;
     /// Toggles projector mode: large text, high contrast, and only the page, the connection banner
-    /// and the time controls.
+    /// and the time controls. The start page ends the mode, because it has no button to exit.
     void setProjectorMode(bool on);
     bool isProjectorMode() const { return m_isProjectorMode; }
 
@@ -43,6 +44,7 @@ private:
     bool m_sessionVisible = false;
     bool m_isProjectorMode = false;
     QShortcut* m_exitProjectorShortcut;
+    QAction* m_exitProjectorAction;
 };
 
 }  // namespace swimscope::gui

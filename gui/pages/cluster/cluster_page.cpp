@@ -100,6 +100,7 @@ void ClusterPage::updateViews() {
     m_nodes->setTableVisible(showsTable);
     m_map->setVisible(showsMap);
     m_map->controls()->setVisible(showsMap);
+    m_messages->setRowsVisible(!m_isProjectorMode || !showsMap);
     if (losesFocus) {
         focusMainView();
     }
@@ -130,6 +131,12 @@ void ClusterPage::resetView() {
     m_messages->resetGroups();
     m_map->resetGroupTag();
     m_canLowerConsole = true;
+}
+
+void ClusterPage::setProjectorMode(bool isOn) {
+    m_isProjectorMode = isOn;
+    m_nodes->traits().filterBar->setFieldVisible(!isOn);
+    updateViews();
 }
 
 void ClusterPage::showPane(ClusterPane pane) {

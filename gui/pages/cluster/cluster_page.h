@@ -31,6 +31,8 @@ public:
 
     /// Makes `pane` visible and gives it the focus.
     void showPane(ClusterPane pane);
+    /// Hides an empty node filter, and gives the height of the Console's rows to a visible map.
+    void setProjectorMode(bool isOn);
     /// Returns the target of Copy and Export. The map shares the rows of the node table.
     TablePage& currentTable() const;
     /// Focuses the table or the map.
@@ -58,6 +60,7 @@ private:
     QWidget* m_viewSwitch;
     QToolButton* m_tableButton;
     QToolButton* m_mapButton;
+    bool m_isProjectorMode = false;
     /// False after the Console has filled or the user has moved the splitter.
     bool m_canLowerConsole = true;
     /// The state of m_rows before the Console was lowered. Empty unless the Console is lowered.

@@ -73,6 +73,12 @@ ConsolePane::~ConsolePane() {
     m_table->verticalScrollBar()->disconnect(this);
 }
 
+void ConsolePane::setRowsVisible(bool isVisible) {
+    m_filter->setVisible(isVisible);
+    m_table->parentWidget()->setVisible(isVisible);
+    setSizePolicy(QSizePolicy::Preferred, isVisible ? QSizePolicy::Preferred : QSizePolicy::Fixed);
+}
+
 void ConsolePane::makeHeader() {
     m_filter = new FilterBar(this);
     m_filter->setTitle(tr("Console"));

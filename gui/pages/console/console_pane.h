@@ -35,6 +35,8 @@ public:
     void setCapabilities(const events::Capabilities& capabilities);
     /// Shows the kinds of rows that are shown by default.
     void resetGroups();
+    /// Without its rows, the pane is only as high as the composer.
+    void setRowsVisible(bool isVisible);
 
     /// Sets the nodes to which a message can be sent.
     void setRecipients(const NodeNames& names, const NodeApplicationMap& applications);

@@ -53,6 +53,7 @@ FilterBar::FilterBar(QWidget* parent) : QFrame(parent) {
     column->addWidget(line);
     column->addWidget(m_error);
     connect(m_field, &QLineEdit::textChanged, this, &FilterBar::filterChanged);
+    connect(m_field, &QLineEdit::textChanged, m_field, &QWidget::show);
     connect(m_field, &QLineEdit::textEdited, this, &FilterBar::showCompletions);
     connect(m_field, &QLineEdit::editingFinished, this, &FilterBar::addToHistory);
     connect(m_popup, qOverload<const QString&>(&QCompleter::activated), this,
@@ -122,7 +123,12 @@ void FilterBar::addTrailingWidget(QWidget* tool) {
     m_trailing->addWidget(tool);
 }
 
+void FilterBar::setFieldVisible(bool isVisible) {
+    m_field->setVisible(isVisible || !text().isEmpty());
+}
+
 void FilterBar::focusField() {
+    m_field->show();
     m_field->setFocus(Qt::ShortcutFocusReason);
     m_field->selectAll();
 }

@@ -44,6 +44,9 @@ public:
     void addLeadingWidget(QWidget* tool);
     /// Adds a widget after the match count.
     void addTrailingWidget(QWidget* tool);
+    /// Hides the field only if it is empty, so that an active filter stays visible.
+    void setFieldVisible(bool isVisible);
+    /// Also shows a hidden field.
     void focusField();
 
 Q_SIGNALS:

@@ -139,7 +139,7 @@ private Q_SLOTS:
     void healsAllFaultsOfRunningNodes() {
         using State = swimscope::session::DemoNode::State;
         startDemo();
-        QVERIFY(!findItem("demoHeal")->isEnabled());
+        QVERIFY(!button("demoHeal").isVisible());
         m_fixture->window->selectNode("web-1");
         for (const char* fault : {"demoFreeze", "demoLoss", "demoPartition"}) {
             findItem(fault)->trigger();
@@ -148,8 +148,20 @@ private Q_SLOTS:
         QCOMPARE(cluster.nodes().front().state, State::Frozen);
         QCOMPARE(cluster.nodes().back().state, State::Lossy);
         QVERIFY(!findItem("demoPartition")->isEnabled());
-        findItem("demoHeal")->trigger();
-        QVERIFY(!findItem("demoHeal")->isEnabled());
+        QVERIFY(button("demoHeal").isVisible());
+        button("demoHeal").click();
+        QVERIFY(!cluster.isPartitioned());
+        QVERIFY(!button("demoHeal").isVisible());
+    }
+
+    void namesBothSidesOfThePartitionInTheSameWay() {
+        startDemo();
+        m_fixture->action("actionShowMap").trigger();
+        findItem("demoPartition")->trigger();
+        const MapSnapshot& map = m_fixture->find<ClusterMap>("mapView").scene().map;
+        QTRY_VERIFY_WITH_TIMEOUT(map.partition.has_value(), 4 * kTimeoutMs);
+        QCOMPARE(map.groups[0].title, "Group 1");
+        QCOMPARE(map.groups[1].title, "Group 2");
     }
 
     void switchesTheRelays() {

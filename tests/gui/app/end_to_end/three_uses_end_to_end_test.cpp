@@ -15,6 +15,7 @@
 #include <QTimer>
 
 #include "gui/lab/lab_window.h"
+#include "gui/pages/console/console_pane.h"
 #include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/widgets/style/theme.h"
@@ -185,8 +186,17 @@ private Q_SLOTS:
         m_app->action("actionProjector").trigger();
         m_app->advance();
         QCOMPARE(qRound(100 * title.font().pointSizeF() / size), 150);
-        m_app->action("actionProjector").trigger();
+        m_app->action("actionShowMap").trigger();
+        const auto& console = m_app->window->findChild<ConsolePane*>()->table();
+        QVERIFY(!console.isVisible());
+        m_app->window->showTab(Tab::Compare);
+        QVERIFY(m_app->action("projectorShowCluster").isVisible());
+        m_app->action("projectorShowCluster").trigger();
+        QVERIFY(m_app->find<QWidget>("mapView").isVisible());
+        QVERIFY(m_app->action("exitProjector").isVisible());
+        m_app->action("exitProjector").trigger();
         m_app->advance();
+        QVERIFY(console.isVisible());
         verifyNoTraces();
     }
 
