@@ -3,6 +3,7 @@
 #include <QDesktopServices>
 #include <QFileDialog>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QScreen>
 #include <QShortcut>
 #include <QStackedWidget>
@@ -24,6 +25,7 @@
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"
 #include "gui/widgets/style/projector_style.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -43,6 +45,7 @@ LabWindow::LabWindow(LessonLibrary& library)
     constexpr QSize kFrameAllowance(16, 48);
     resize(QSize(1280, 760).boundedTo(screen()->availableSize() - kFrameAllowance));
     addMenus();
+    addProjectorExit();
     connect(m_workspace, &LabWorkspace::modeChanged, this, [this] { showPage(*m_workspace); });
     connect(m_workspace, &LabWorkspace::contentsRequested, this, &LabWindow::openContents);
     connect(m_workspace, &LabWorkspace::lessonCompleted, this,
@@ -243,6 +246,22 @@ void LabWindow::openUserLessonsFolder() {
     }
 }
 
+/// The button lies over the corner of the picture, because the header has no room for it.
+void LabWindow::addProjectorExit() {
+    m_exitProjector = makeButton(this, QStringLiteral("labExitProjector"), "flat");
+    m_exitProjector->setText(tr("Exit projector mode"));
+    m_exitProjector->setFocusPolicy(Qt::NoFocus);
+    m_exitProjector->hide();
+    connect(m_exitProjector, &QPushButton::clicked, this, [this] { setProjectorMode(false); });
+    const auto place = [this] {
+        constexpr int kTop = 44;
+        m_exitProjector->adjustSize();
+        m_exitProjector->move(width() - m_exitProjector->width() - 4, scaled(kTop));
+    };
+    onWidgetEvents(*this, {QEvent::Resize}, place);
+    onWidgetEvents(*m_exitProjector, {QEvent::Show}, place);
+}
+
 void LabWindow::setProjectorMode(bool isOn) {
     if (m_isProjectorMode == isOn) {
         return;
@@ -252,6 +271,7 @@ void LabWindow::setProjectorMode(bool isOn) {
     m_workspace->setProjectorMode(isOn);
     setProjectorStyle(isOn);
     menuBar()->setVisible(!isOn);
+    m_exitProjector->setVisible(isOn);
     setWindowState(windowState().setFlag(Qt::WindowFullScreen, isOn));
 }
 

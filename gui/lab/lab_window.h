@@ -10,6 +10,8 @@
 class QMenu;
 class QStackedWidget;
 
+class QPushButton;
+
 namespace swimscope::gui {
 
 class ContentsPage;
@@ -47,6 +49,7 @@ protected:
 
 private:
     void addMenus();
+    void addProjectorExit();
     QAction* addMenuAction(QMenu& menu, const char* name, const QString& text, const char* shortcut,
                            const std::function<void()>& run);
     QString openScript(const std::string& text, const sim::ScriptOverrides& overrides);
@@ -68,6 +71,7 @@ private:
     QAction* m_exportImage = nullptr;
     QAction* m_copyLesson = nullptr;
     QAction* m_projector = nullptr;
+    QPushButton* m_exitProjector = nullptr;
     bool m_isProjectorMode = false;
 };
 

@@ -79,7 +79,7 @@ void LabWorkspace::updateSizes() {
     const int lineHeight = scaleCaptions(*this);
     m_freeLabBar->setCaptionLineHeight(lineHeight);
     // Room for a question and its answer keeps the picture from changing its size between steps.
-    constexpr int kLessonLines = 4;
+    constexpr int kLessonLines = 5;
     constexpr int kButtonRowHeight = 72;
     m_lessonBar->setMinimumHeight(kLessonLines * lineHeight + kButtonRowHeight);
 }

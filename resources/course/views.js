@@ -22,6 +22,14 @@ function setText(element, text) {
   }
 }
 
+/** Like setText(), with API names in code style. caption_label.cpp has the same pattern. */
+function setCaption(element, text) {
+  if (element.textContent !== text) {
+    const parts = text.split(/\b(?!HashiCorp)((?:[A-Z][a-z]+){2,})\b/);
+    element.replaceChildren(...parts.map((part, index) => (index % 2 ? makeElement("code", {}, part) : part)));
+  }
+}
+
 /** Skips an equal value, which would reset the highlight of an open list. */
 function setValue(select, value) {
   if (select.value !== String(value)) {
@@ -194,10 +202,10 @@ class PlayerView {
   }
 
   #showPrompt({ text, choices, result, tone, detail }) {
-    setText(byId("caption"), text);
+    setCaption(byId("caption"), text);
     setItems(byId("choices"), "button", choices.map((choice) => ({ text: choice })));
     setText(byId("result"), result);
-    setText(byId("detail"), detail);
+    setCaption(byId("detail"), detail);
     byId("feedback").className = tone;
   }
 
@@ -222,6 +230,7 @@ class PlayerView {
     byId("back").disabled = !prompt.canGoBack;
     byId("forward").hidden = !isStep;
     byId("retry").hidden = !prompt.canRetry;
+    byId("retry").classList.toggle("primary", prompt.tone === "failure");
     byId("hint").hidden = !prompt.canShowHint;
     byId("solution").hidden = !prompt.canPlaySolution;
     byId("explore").hidden = !isComplete;

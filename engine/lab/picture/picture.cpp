@@ -458,11 +458,9 @@ private:
         addCard(box, lines);
     }
 
-    /// The ring is at the node whose member list is inspected, unless a packet is selected.
+    /// The ring is at the node to which the actions apply, unless a packet is selected.
     bool hasRing(HostId host) const {
-        const HostId marked =
-            m_display.inspected == kNoHost ? m_options.selection.node : m_display.inspected;
-        return host == marked && m_options.selection.packet == 0;
+        return host == m_options.selection.node && m_options.selection.packet == 0;
     }
 
     void addNode(HostId host) {

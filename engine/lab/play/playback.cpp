@@ -243,6 +243,15 @@ void Playback::chooseFocus() {
         }
     };
     addPackets([this](const Packet& packet) { return packet.id == m_selection.packet; });
+    const std::optional<ExerciseResult> result = m_run->exerciseResult();
+    if (!m_isNarrated && result && !result->isSolved) {
+        // A lost packet is what a wrong answer has led to, so no other label may cover it.
+        addPackets(
+            [this](const Packet& packet) { return packet.lostAt && *packet.lostAt <= m_scene.at; });
+        if (!m_scene.focus.empty()) {
+            return;
+        }
+    }
     const Moment* moment = findFollowedMoment();
     if (moment && isShowingMoment() && moment->kind != Moment::Kind::Action) {
         // Other labels would distract from the caption.

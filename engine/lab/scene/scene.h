@@ -203,7 +203,7 @@ struct Display {
     std::set<HostId> subjects;
     /// The node whose protocol period is drawn, or kNoHost.
     HostId prober = kNoHost;
-    /// The node that has the selection ring, and a name even in a large cluster, or kNoHost.
+    /// The node whose member list is shown. It has a name even in a large cluster. Can be kNoHost.
     HostId inspected = kNoHost;
     std::optional<GossipSettings> settings = {};
 

@@ -110,7 +110,7 @@ void ContentsPage::showProgress() {
         const bool isDone = m_library.isDone(static_cast<std::size_t>(i));
         doneCount += isDone ? 1 : 0;
         m_lessonButtons[i]->setIcon(isDone ? icon(QStringLiteral("done"), IconTone::Accent)
-                                           : icon(QStringLiteral("not-done"), IconTone::Secondary));
+                                           : icon(QStringLiteral("run"), IconTone::Secondary));
         m_lessonButtons[i]->setAccessibleDescription(isDone ? tr("Done") : QString());
     }
     m_summary->setText(tr("%1 of %2 lessons done").arg(doneCount).arg(m_lessonButtons.size()));

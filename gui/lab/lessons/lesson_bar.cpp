@@ -68,8 +68,10 @@ LessonBar::LessonBar(PlayerDriver& driver, QWidget* parent)
                                         {m_retry, m_hint, m_solve, Stretch{}, m_result, Stretch{},
                                          m_back, m_experiment, m_explore, m_continue, m_next},
                                         {.spacing = 8});
-    makeColumnLayout(this, {m_caption, m_choiceArea, m_detail, Stretch{}, buttons},
-                     {.margins = {16, 8, 16, 8}, .spacing = 4});
+    makeColumnLayout(
+        this,
+        {makeCaptionRow(*m_caption), m_choiceArea, makeCaptionRow(*m_detail), Stretch{}, buttons},
+        {.margins = {16, 8, 16, 8}, .spacing = 4});
 
     connectButtons();
     onWidgetEvents(*m_choiceArea, {QEvent::Resize, QEvent::LayoutRequest},
@@ -111,13 +113,17 @@ void LessonBar::refresh() {
         return;
     }
     const bool isStep = m_player.mode() == lab::Player::Mode::Steps;
-    m_caption->setText(QString::fromStdString(m_prompt.text));
-    setTextOrHide(*m_detail, QString::fromStdString(m_prompt.detail));
+    setCaptionText(*m_caption, QString::fromStdString(m_prompt.text));
+    setCaptionText(*m_detail, QString::fromStdString(m_prompt.detail));
+    m_detail->setVisible(!m_prompt.detail.empty());
     setTextOrHide(*m_result, QString::fromStdString(m_prompt.result));
     const bool hasResult = !m_prompt.result.empty();
     setStyleProperty(*m_caption, "tone", QLatin1String(hasResult ? "secondary" : ""));
     setStyleProperty(*m_detail, "tone", QLatin1String(hasResult ? "" : "secondary"));
     setStyleProperty(*m_result, "tone", namePromptTone(m_prompt.tone));
+    const bool hasFailed = m_prompt.tone == lab::Prompt::Tone::Failure;
+    setStyleProperty(*m_retry, "kind", QLatin1String(hasFailed ? "primary" : ""));
+    setStyleProperty(*m_next, "kind", QLatin1String(m_player.isComplete() ? "primary" : ""));
     showChoices();
     m_retry->setVisible(!isStep && m_player.lesson().exercise);
     setDisabledReason(*m_retry, reasonIf(!m_prompt.canRetry, tr("No action has been applied yet")));

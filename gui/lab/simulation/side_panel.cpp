@@ -12,6 +12,8 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/charts/time_series_chart.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -78,6 +80,7 @@ SidePanel::SidePanel(PlayerDriver& driver, QWidget* parent) : QFrame(parent), m_
         }
     });
     connect(&driver, &PlayerDriver::changed, this, &SidePanel::refresh);
+    connect(&ThemeNotifier::instance(), &ThemeNotifier::changed, this, &SidePanel::refresh);
     onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
 }
 
@@ -184,6 +187,8 @@ void SidePanel::showEntries(const std::vector<lab::Entry>& entries) {
         }
         item->setText(0, QString::fromStdString(labels.nameOf(entry.subject)));
         item->setText(1, TextFormat::stateLabel(entry.state));
+        const StateColors colors = stateColors(toMemberState(entry.state));
+        item->setForeground(1, colors.text);
         item->setText(2, QString::number(entry.incarnation));
         item->setText(3, QString::fromStdString(labels.formatTimer(entry)));
     }

@@ -82,7 +82,7 @@ TEST(LabPicture, ShowsAStateAtItsSubjectAndCheckMarksAtThePeers) {
     }
 }
 
-TEST(LabPicture, RingMarksTheInspectedNode) {
+TEST(LabPicture, RingMarksTheSelectedNode) {
     const auto findRings = [](HostId inspected, SceneSelection selection) {
         const Picture picture =
             buildPicture(SceneLayout(Canvas::Wide, 16), makeCrashScene(16, 1),
@@ -96,7 +96,7 @@ TEST(LabPicture, RingMarksTheInspectedNode) {
         }
         return hosts;
     };
-    EXPECT_EQ(findRings(11, {1}), std::vector<HostId>{11});
+    EXPECT_EQ(findRings(11, {1}), std::vector<HostId>{1});
     EXPECT_EQ(findRings(kNoHost, {1}), std::vector<HostId>{1});
     EXPECT_TRUE(findRings(11, {.node = 1, .packet = 5}).empty());
 }

@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
+#include <QTextDocumentFragment>
 #include <QtTest>
 
 #include "gui/lab/lab_window.h"
@@ -37,7 +38,11 @@ public:
     }
     QString text(const QString& label) const {
         const QLabel& found = find<QLabel>(label);
-        return found.isVisible() ? found.text() : QString();
+        if (!found.isVisible()) {
+            return {};
+        }
+        const bool isRich = found.textFormat() == Qt::RichText;
+        return isRich ? QTextDocumentFragment::fromHtml(found.text()).toPlainText() : found.text();
     }
     void click(const QString& button) const {
         QTest::mouseClick(&find<QPushButton>(button), Qt::LeftButton);

@@ -139,6 +139,31 @@ private Q_SLOTS:
         }
     }
 
+    void wrongAnswerShowsTheLostMessageAndOffersAnotherTry() {
+        QCOMPARE(m_lab->window.openLesson(9), QString());
+        lab::Player& player = m_lab->workspace().player();
+        player.showExercise();
+        const auto& offers = lesson().exercise->offers;
+        const auto wrong = std::ranges::find_if(
+            offers, [](const auto& offer) { return offer.rejectAfter.has_value(); });
+        QVERIFY(player.choose(static_cast<std::size_t>(wrong - offers.begin())));
+        QVERIFY(m_lab->runFor(*wrong->rejectAfter));
+        QCOMPARE(m_lab->text("lessonResult"), "Not solved");
+        QVERIFY(m_lab->labels().contains("message (UDP): lost"));
+        QVERIFY(!m_lab->labels().contains("ping (TCP)"));
+        QCOMPARE(m_lab->find<QPushButton>("exerciseRetry").property("kind").toString(), "primary");
+        QCOMPARE(m_lab->find<QPushButton>("lessonNext").property("kind").toString(), "");
+        QVERIFY(m_lab->find<QLabel>("lessonExplanation").text().contains(">NotifyMsg</span>"));
+    }
+
+    void projectorModeHasAnExitButton() {
+        m_lab->window.setProjectorMode(true);
+        QVERIFY(m_lab->find<QPushButton>("labExitProjector").isVisible());
+        m_lab->click("labExitProjector");
+        QVERIFY(!m_lab->window.isFullScreen());
+        QVERIFY(!m_lab->find<QPushButton>("labExitProjector").isVisible());
+    }
+
     void everyAnswerContinuesInTheFreeLab() {
         for (int index = 0; index < m_lab->lessonCount(); ++index) {
             QCOMPARE(m_lab->window.openLesson(index), QString());
