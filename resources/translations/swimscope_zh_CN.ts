@@ -14422,6 +14422,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Previous node</source>
             <translation>上一个节点</translation>
         </message>
+        <message>
+            <source>Show cluster</source>
+            <translation>显示集群</translation>
+        </message>
     </context>
     <context>
         <name>WindowLayout</name>
@@ -14436,6 +14440,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Connect to a cluster or start the demo cluster</source>
             <translation>请连接集群或启动演示集群</translation>
+        </message>
+        <message>
+            <source>Exit projector mode</source>
+            <translation>退出投影模式</translation>
         </message>
     </context>
     <context>
@@ -15006,10 +15014,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>结束分区和丢包，并恢复被冻结的节点</translation>
         </message>
         <message>
-            <source>The cluster has no partition, packet loss or frozen node</source>
-            <translation>集群没有分区、丢包或被冻结的节点</translation>
-        </message>
-        <message>
             <source>Copy join address %1</source>
             <translation>复制加入地址 %1</translation>
         </message>
@@ -15245,6 +15249,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Contents</source>
             <translation>目录</translation>
+        </message>
+        <message>
+            <source>Exit projector mode</source>
+            <translation>退出投影模式</translation>
         </message>
     </context>
     <context>
