@@ -174,6 +174,7 @@ void LessonBar::showChoices() {
         m_choices[i]->setVisible(isUsed);
     }
     m_choiceArea->setVisible(!m_prompt.choices.empty());
+    arrangeChoices();
 }
 
 void LessonBar::arrangeChoices() {
