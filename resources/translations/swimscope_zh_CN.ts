@@ -10051,6 +10051,10 @@
             <source>Lost broadcast</source>
             <translation>丢失的广播</translation>
         </message>
+        <message>
+            <source>Cannot send to {0}: the node is {1} and not in the local node&apos;s member list</source>
+            <translation>无法发送到 {0}：该节点状态为 {1}，且不在本地节点的成员表中</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10573,6 +10577,10 @@
         <message>
             <source>Needs no join. NotifyMsg cannot tell such a message from a broadcast.</source>
             <translation>无需加入。NotifyMsg 无法区分这种消息和广播。</translation>
+        </message>
+        <message>
+            <source>Options</source>
+            <translation>选项</translation>
         </message>
     </context>
     <context>
@@ -13260,6 +13268,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Decode as %1</source>
             <translation>解码为 %1</translation>
         </message>
+        <message>
+            <source>Send as text</source>
+            <translation>以文本发送</translation>
+        </message>
     </context>
     <context>
         <name>PollingController</name>
@@ -13985,6 +13997,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>To: node, filter or all</source>
             <translation>节点、过滤条件或 all</translation>
+        </message>
+        <message>
+            <source>Cannot send to %1: the node is dead</source>
+            <translation>无法发送到 %1：该节点已失效</translation>
+        </message>
+        <message>
+            <source>Cannot send to %1: the node has left</source>
+            <translation>无法发送到 %1：该节点已离开</translation>
+        </message>
+        <message>
+            <source>“%1” is both a field and a tag. Write “tag.%1=” for the tag or “%1:” for the field.</source>
+            <translation>“%1”既是字段又是标签。标签请写“tag.%1=”，字段请写“%1:”。</translation>
         </message>
     </context>
     <context>

@@ -318,8 +318,18 @@ void CommandRunner::operator()(const SendCommand& send) {
         m_monitor.submit(m_id, *std::move(message));
         return;
     }
-    events::PreparedMessage prepared =
-        prepareMemberMessage(toMessageRequest(send, findRecipients(send.node)));
+    const std::set<diagnosis::Recipient> recipients = findRecipients(send.node);
+    const diagnosis::MemberStatus* listed = m_monitor.status().find(send.node);
+    if (recipients.empty() && listed != nullptr) {
+        // Another process may have the node's former address by now.
+        const char* state = diagnosis::memberStateName(listed->nodeVerdict().state());
+        reply(false,
+              base::phrase(
+                  "Cannot send to {0}: the node is {1} and not in the local node's member list",
+                  send.node, base::verbatim(state)));
+        return;
+    }
+    events::PreparedMessage prepared = prepareMemberMessage(toMessageRequest(send, recipients));
     if (!prepared.status) {
         reply(false, prepared.status.error());
         return;

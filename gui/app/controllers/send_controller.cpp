@@ -134,10 +134,14 @@ void SendController::updateRecipients() {
     if (const std::optional<NodeName>& local = m_bridge.status().nodeName()) {
         peers.removeAll(*local);
     }
-    // Nodes that left or were reaped stay in the table but cannot receive messages.
+    // Nodes that left or were reaped stay in the table but cannot receive messages. Those of an
+    // alarm remain recipients, so that a send to a filter reports them as failed.
     peers.removeIf([this](const NodeName& name) {
         const NodeRecord* record = m_bridge.nodes().record(name);
-        return record == nullptr || record->state() == MemberState::Left || record->reapedAt;
+        if (record == nullptr || record->state() == MemberState::Left) {
+            return true;
+        }
+        return record->reapedAt && !record->hasUnacknowledgedAlarm;
     });
     const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;

@@ -197,8 +197,8 @@ private:
 
 Filter::Filter() = default;
 
-Filter::Filter(const QString& text, const FilterFields& fields) {
-    FilterTokens tokenized = tokenizeFilter(text);
+Filter::Filter(const QString& text, const FilterFields& fields, FieldSyntax syntax) {
+    FilterTokens tokenized = tokenizeFilter(text, syntax);
     m_error = {tokenized.error, tokenized.incomplete};
     if (!tokenized.tokens.empty()) {
         Parser(*this, std::move(tokenized.tokens), fields).parse();

@@ -56,7 +56,8 @@ struct FilterError {
 class Filter {
 public:
     Filter();
-    Filter(const QString& text, const FilterFields& fields);
+    Filter(const QString& text, const FilterFields& fields,
+           FieldSyntax syntax = FieldSyntax::Letters);
 
     const FilterError& error() const { return m_error; }
     bool isEmpty() const { return m_root.operands.empty(); }

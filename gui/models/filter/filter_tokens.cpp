@@ -34,7 +34,7 @@ bool isFieldName(const QString& text) {
 
 class FilterTokenizer {
 public:
-    explicit FilterTokenizer(const QString& text) : m_text(text) {}
+    FilterTokenizer(const QString& text, FieldSyntax syntax) : m_text(text), m_syntax(syntax) {}
 
     FilterTokens tokenize() {
         while (m_error.isEmpty() && skipWhitespace()) {
@@ -82,7 +82,9 @@ private:
                 ++end;
             }
             const QString field = m_text.mid(start, end - start);
-            if (end < m_text.size() && isComparison(m_text[end]) && isFieldName(field)) {
+            const QChar next = end < m_text.size() ? m_text[end] : QChar();
+            const bool isTagKey = m_syntax == FieldSyntax::TagKeys && next == u'=' && end > start;
+            if (isTagKey || (isComparison(next) && isFieldName(field))) {
                 token.field = field.toLower();
                 m_pos = end;
                 token.comparison = readComparison();
@@ -133,6 +135,7 @@ private:
     }
 
     const QString& m_text;
+    const FieldSyntax m_syntax;
     qsizetype m_pos = 0;
     std::vector<FilterToken> m_tokens;
     QString m_error;
@@ -140,8 +143,8 @@ private:
 
 }  // namespace
 
-FilterTokens tokenizeFilter(const QString& text) {
-    return FilterTokenizer(text).tokenize();
+FilterTokens tokenizeFilter(const QString& text, FieldSyntax syntax) {
+    return FilterTokenizer(text, syntax).tokenize();
 }
 
 QString quoteFilterValue(const QString& value) {

@@ -30,9 +30,15 @@ struct FilterTokens {
     bool incomplete = false;
 };
 
+/// The words that can precede `=` as a field, apart from "tag.NAME".
+enum class FieldSyntax {
+    Letters,
+    TagKeys,  ///< Also keys such as raft_vsn and http.port.
+};
+
 /// Splits a filter expression into tokens. Spaces and operators inside quotes are literal, and two
 /// quotation marks stand for one.
-FilterTokens tokenizeFilter(const QString& text);
+FilterTokens tokenizeFilter(const QString& text, FieldSyntax syntax = FieldSyntax::Letters);
 
 /// Returns `value` in quotes if it contains a delimiter or a quotation mark.
 QString quoteFilterValue(const QString& value);

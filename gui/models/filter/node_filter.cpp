@@ -12,7 +12,7 @@ namespace swimscope::gui {
 namespace {
 
 /// IDs of the fields without a column. The ID of any other field is its column.
-enum NodeFieldId { SerfStatusField = 1000, MetaField, ZoneField, TagField };
+enum NodeFieldId { SerfStatusField = 1000, MetaField, UnprefixedTagField, TagField };
 
 /// Returns the values of the `state` field. They are never translated, so that users can share
 /// filters. Consul and Nomad call the dead state "failed".
@@ -48,7 +48,7 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
             return term.matchesText(node.serfStatusText());
         case MetaField:
             return term.matchesText(TextFormat::metadata(node.meta(), 2000));
-        case ZoneField:
+        case UnprefixedTagField:
         case TagField:
             return term.matchesText(tagValueText(
                 node, term.token.field.mid(term.field == TagField ? 4 : 0), Qt::CaseInsensitive));
@@ -62,7 +62,36 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
                                     : term.matchesText(column.text(node, now));
 }
 
+/// Returns the fixed fields, and one for each tag that `text` names without a prefix.
+FilterFields collectFields(const QString& text, const TagLookup& hasTag) {
+    FilterFields fields = NodeFilter::fields();
+    for (const FilterToken& token : tokenizeFilter(text, FieldSyntax::TagKeys).tokens) {
+        const bool isField = std::ranges::count(fields, token.field, &FilterField::name) > 0;
+        const bool isTag = hasTag && !token.field.isEmpty() && hasTag(token.field);
+        if (isTag && !isField) {
+            fields.push_back({UnprefixedTagField, token.field});
+        }
+    }
+    return fields;
+}
+
 }  // namespace
+
+NodeFilter::NodeFilter(const QString& text, const TagLookup& hasTag)
+    : Filter(text, collectFields(text, hasTag), FieldSyntax::TagKeys) {}
+
+QString NodeFilter::findAmbiguousKey(const QString& text, const TagLookup& hasTag) {
+    const FilterFields fixed = fields();
+    for (const FilterToken& token : tokenizeFilter(text, FieldSyntax::TagKeys).tokens) {
+        const auto field = std::ranges::find(fixed, token.field, &FilterField::name);
+        const bool isOtherField = field != fixed.end() && field->id != UnprefixedTagField;
+        const bool isAmbiguous = isOtherField && hasTag && hasTag(token.field);
+        if (token.comparison == u"=" && isAmbiguous) {
+            return token.field;
+        }
+    }
+    return {};
+}
 
 bool NodeFilter::matches(const NodeRecord& record, base::WallTime now) const {
     return Filter::matches([&](const FilterTerm& term) { return matchesNode(term, record, now); });
@@ -89,7 +118,7 @@ FilterFields NodeFilter::fields(const FilterVocabulary& vocabulary) {
                            {SerfStatusField, QStringLiteral("status"), kText,
                             words("alive leaving left failed")},
                            {MetaField, QStringLiteral("meta")},
-                           {ZoneField, zone, kText, vocabulary.tags.value(zone)},
+                           {UnprefixedTagField, zone, kText, vocabulary.tags.value(zone)},
                            {TagField, QStringLiteral("tag.NAME")}});
     for (auto tag = vocabulary.tags.begin(); tag != vocabulary.tags.end(); ++tag) {
         all.push_back({TagField, QLatin1String("tag.") + tag.key(), kText, tag.value()});

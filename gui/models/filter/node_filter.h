@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QMap>
+#include <functional>
 
 #include "engine/base/time.h"
 #include "gui/models/filter/filter.h"
@@ -15,11 +16,20 @@ struct FilterVocabulary {
     QMap<QString, QStringList> tags;
 };
 
+/// Returns true if some node has a tag with this key, ignoring case.
+using TagLookup = std::function<bool(const QString& key)>;
+
 /// Filter for nodes. Most fields are defined by NodeColumn::field. Free text is matched against the
 /// name, address, status, tags and metadata.
 class NodeFilter : public Filter {
 public:
-    explicit NodeFilter(const QString& text = {}) : Filter(text, fields()) {}
+    /// A key that `hasTag` accepts needs no "tag." prefix, unless a field has the same name. Any
+    /// other key is an error, so that a typo in `!role=db` cannot select every node.
+    explicit NodeFilter(const QString& text = {}, const TagLookup& hasTag = {});
+
+    /// Returns the first KEY of a term KEY=VALUE in `text` that is both a field and a tag with
+    /// different meanings, or an empty string.
+    static QString findAmbiguousKey(const QString& text, const TagLookup& hasTag);
 
     bool matches(const NodeRecord& record, base::WallTime now) const;
     /// Returns the fields, with the names and tags of `vocabulary` as completions.

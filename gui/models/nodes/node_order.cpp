@@ -65,7 +65,9 @@ std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int
         } else if (spec.number != nullptr) {
             number = spec.number(record, /*now=*/{}).value_or(std::numeric_limits<double>::max());
         }
-        if (column == NodeTableModel::StateColumn && record.isLongGone(now)) {
+        if (column == NodeTableModel::StateColumn && record.hasUnacknowledgedAlarm) {
+            number = std::min(number, stateRank(MemberState::Alive) - 0.5);
+        } else if (column == NodeTableModel::StateColumn && record.isLongGone(now)) {
             number += static_cast<double>(kMemberStates.size());
         }
         keys.push_back({number, rank, index});

@@ -18,7 +18,8 @@ int stateRank(MemberState state);
 
 /// Sorts record indexes by a NodeTableModel column. Ties are always broken by ascending name, so
 /// the result does not depend on the previous order. `tag` is the key that a tag column shows.
-/// In the order by state, nodes that are long gone at `now` follow all others.
+/// In the order by state, nodes with an unacknowledged alarm precede the healthy ones at any age.
+/// Other nodes that are long gone at `now` come last.
 std::vector<int> sortNodes(const NodeStore& store, std::vector<int> indexes, int column,
                            Qt::SortOrder order, const QString& tag = {}, base::WallTime now = {});
 

@@ -96,6 +96,8 @@ struct NodeRecord {
     std::optional<NodeName> successor;
     /// The highest severity of the active findings that list the node as a culprit.
     diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
+    /// True if one of those findings is an alarm that the user has not acknowledged.
+    bool hasUnacknowledgedAlarm = false;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
     diagnosis::RaftRole raftRole = diagnosis::RaftRole::None;

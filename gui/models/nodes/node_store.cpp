@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 #include <utility>
 
 #include "engine/diagnosis/status/cluster_status.h"
@@ -124,6 +125,17 @@ std::optional<int> NodeStore::indexOf(const NodeName& name) const {
 const NodeRecord* NodeStore::find(const NodeName& name) const {
     const std::optional<int> index = indexOf(name);
     return index ? &at(*index) : nullptr;
+}
+
+bool NodeStore::hasTag(const QString& key) const {
+    for (const NodeRecord& record : m_records) {
+        for (const auto& [name, value] : record.tags) {
+            if (TextFormat::escapeForDisplay(name).compare(key, Qt::CaseInsensitive) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 std::optional<int> NodeStore::indexOfLocalName() const {
@@ -310,6 +322,7 @@ void NodeStore::updateConnectionLoss() {
 
 void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
     std::map<std::string_view, diagnosis::Severity> severities;
+    std::set<std::string_view> unacknowledged;
     if (before != nullptr) {
         for (const diagnosis::Finding& finding : before->findings) {
             for (const std::string& name : finding.nodes) {
@@ -324,12 +337,23 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
             if (finding.isAlarm()) {
                 severity = std::max(severity, finding.severity);
             }
+            if (finding.isAlarm() && !finding.isAcknowledged) {
+                unacknowledged.insert(name);
+            }
         }
     }
     for (const auto& [name, severity] : severities) {
         const NodeRecord* record = find(NodeName(name));
-        if (record != nullptr && record->findingSeverity != severity) {
+        if (record == nullptr) {
+            continue;
+        }
+        if (record->findingSeverity != severity) {
             findForUpdate(name)->findingSeverity = severity;
+        }
+        const bool hasAlarm = unacknowledged.contains(name) && !record->status.isAcknowledged();
+        if (record->hasUnacknowledgedAlarm != hasAlarm) {
+            findForUpdate(name)->hasUnacknowledgedAlarm = hasAlarm;
+            m_changes.statesChanged = true;
         }
     }
 }

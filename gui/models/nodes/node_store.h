@@ -32,7 +32,7 @@ public:
     struct Changes {
         /// Indexes of changed and new records, ascending and without duplicates.
         std::vector<int> touched;
-        /// A node's state changed, or a node was added or reaped.
+        /// A node's state or alarm changed, or a node was added or reaped.
         bool statesChanged = false;
         /// The tags of an existing record may have changed.
         bool tagsChanged = false;
@@ -59,6 +59,8 @@ public:
     std::optional<int> indexOf(const NodeName& name) const;
     /// Returns null if the name is unknown. The pointer is valid until the store changes.
     const NodeRecord* find(const NodeName& name) const;
+    /// Returns true if some node has a tag with this key, as escaped for display. Ignores case.
+    bool hasTag(const QString& key) const;
     /// Returns the state that each polled observer reports for the node, with dissenting observers
     /// first.
     std::vector<ReportedStateRow> reportedStates(const NodeName& name) const;

@@ -138,7 +138,7 @@ void NodeTableModel::clearNodes() {
 }
 
 FilterError NodeTableModel::setFilter(const QString& text) {
-    m_filter = NodeFilter(text);
+    m_filter = NodeFilter(text, [this](const QString& key) { return m_store.hasTag(key); });
     FilterError error = m_filter.error();
     std::vector<int> matching = matchingRecords();
     if (matching.empty() && totalCount() > 0) {
@@ -408,7 +408,8 @@ void NodeTableModel::updateTagColumns() {
             endInsertColumns();
         }
     }
-    if (before.keys != m_tagStatistics.keys) {
+    if (before.keys != m_tagStatistics.keys ||
+        before.constantKeys != m_tagStatistics.constantKeys) {
         Q_EMIT columnsChanged();
     }
     if (!m_order.empty()) {

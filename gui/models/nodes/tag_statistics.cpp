@@ -12,7 +12,7 @@
 namespace swimscope::gui {
 namespace {
 
-enum class TagRank { Grouping, Unique, Rare, Constant, Long };
+enum class TagRank { Grouping, Unique, Rare, Long, Constant };
 
 bool isLargeMajority(std::size_t count, std::size_t total) {
     return 4 * count >= 3 * total;
@@ -32,6 +32,9 @@ struct TagTally {
     }
 
     TagRank rank(std::size_t peerCount) const {
+        if (values.size() == 1 && nodeCount == peerCount) {
+            return TagRank::Constant;
+        }
         // A value such as a UUID would displace several other columns.
         constexpr std::size_t kLongValueLength = 28;
         if (maxLength >= kLongValueLength) {
@@ -39,9 +42,6 @@ struct TagTally {
         }
         if (2 * nodeCount < peerCount) {
             return TagRank::Rare;
-        }
-        if (values.size() == 1 && nodeCount == peerCount) {
-            return TagRank::Constant;
         }
         const bool isNearlyUnique = values.size() > 1 && 10 * values.size() > 9 * nodeCount;
         return isNearlyUnique ? TagRank::Unique : TagRank::Grouping;
@@ -92,6 +92,9 @@ TagStatistics collectTagStatistics(const NodeStore& store) {
     TagStatistics statistics;
     for (const auto& [rank, key] : ranked) {
         statistics.keys << TextFormat::escapeForDisplay(std::string(key));
+        if (rank == TagRank::Constant) {
+            statistics.constantKeys << statistics.keys.last();
+        }
         if (const auto common = tallies.at(key).findCommonValue(runningCount)) {
             statistics.commonValues[statistics.keys.last()] = *common;
         }

@@ -11,8 +11,10 @@ class NodeStore;
 /// The distribution of the peers' tags and metadata fields. All text is escaped for display.
 struct TagStatistics {
     /// The keys by usefulness as a column: those with a few distinct values, unique ones, those
-    /// that most nodes lack, constant ones, and those with long values. At most kMaxKeys.
+    /// that most nodes lack, those with long values, and constant ones. At most kMaxKeys.
     QStringList keys;
+    /// Those of `keys` that have the same value on all peers.
+    QStringList constantKeys;
     /// By key, the value that at least three quarters of the running peers share.
     QHash<QString, QString> commonValues;
     /// The same for the version of a product.

@@ -3,13 +3,15 @@
 #include <QSplitter>
 #include <QTableView>
 #include <QToolButton>
-#include <utility>
+#include <algorithm>
 
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/state_counts.h"
 #include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/map/cluster_map.h"
 #include "gui/pages/nodes/node_details_view.h"
@@ -31,6 +33,10 @@ constexpr int kMajorPaneWeight = 5900;
 constexpr int kMinorPaneWeight = 4100;
 /// Number of rows that fit in a lowered Console.
 constexpr int kLoweredConsoleRows = 2;
+constexpr int kSpareTableRows = 2;
+/// Number of Console rows that take precedence over the spare rows of the table.
+constexpr int kPreferredConsoleRows = 6;
+constexpr QLatin1String kRowsDraggedKey("paneRowsDragged");
 
 }  // namespace
 
@@ -58,16 +64,31 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
         const NodeRecord* record = m_nodeModel.record(name);
         return record != nullptr && filter.matches(*record, currentWallTime());
     });
+    m_messages->composer().setTagLookup(
+        [this](const QString& key) { return m_nodeModel.store().hasTag(key); });
     connect(m_messages, &ConsolePane::messageSelected, m_map, &ClusterMap::markRecipients);
     connect(&Zoom::instance(), &Zoom::changed, this, &ClusterPage::updateViews);
     onWidgetEvents(*this, {QEvent::Resize}, [this] { updateViews(); });
-    connect(&models.nodes, &NodeTableModel::countsChanged, this, &ClusterPage::balanceHeights);
+    connect(&models.nodes, &NodeTableModel::countsChanged, this, [this] {
+        if (!m_fittedNodeCount) {
+            fitToNodes();
+        }
+    });
+    connect(&models.status, &SessionStatus::changed, this, [this, &status = models.status] {
+        const bool isAlone = status.connectionState().kind == events::ConnectionState::Kind::Alone;
+        if (isAlone && !m_fittedNodeCount) {
+            m_fittedNodeCount = 0;
+        }
+    });
+    connect(&m_messages->composer(), &MessageComposer::editorOpened, this,
+            &ClusterPage::fitToNodes);
+    onWidgetEvents(m_messages->composer(), {QEvent::Resize}, [this] {
+        // Queued, because the splitter may be in the middle of its layout.
+        QMetaObject::invokeMethod(this, &ClusterPage::balanceHeights, Qt::QueuedConnection);
+    });
     connect(&models.console, &QAbstractItemModel::rowsInserted, this, &ClusterPage::balanceHeights);
     connect(&models.console, &QAbstractItemModel::modelReset, this, &ClusterPage::balanceHeights);
-    connect(m_rows, &QSplitter::splitterMoved, this, [this] {
-        m_canLowerConsole = false;
-        m_regularRows.clear();
-    });
+    connect(m_rows, &QSplitter::splitterMoved, this, [this] { m_isSplitterDragged = true; });
     onWidgetEvents(*this, {QEvent::Show}, [this] { balanceHeights(); });
     setTraits(m_nodes->traits());
     updateViews();
@@ -107,30 +128,45 @@ void ClusterPage::updateViews() {
     balanceHeights();
 }
 
+void ClusterPage::fitToNodes() {
+    const int count = m_nodeModel.totalCount();
+    // The local node is listed before any peer has responded.
+    if (count > 1 || (count == 1 && !m_nodeModel.store().at(0).isLocal)) {
+        m_fittedNodeCount = count;
+    }
+    balanceHeights();
+}
+
 void ClusterPage::balanceHeights() {
     if (m_messages->table().model()->rowCount() > kLoweredConsoleRows) {
         m_canLowerConsole = false;
     }
-    if (!isVisible()) {
+    if (!isVisible() || m_isSplitterDragged) {
         return;
     }
-    const int tableHeight = m_nodeModel.totalCount() * scaled(kRowHeight);
-    const bool needsHeight = !m_nodes->table().isHidden() && 2 * tableHeight > height();
-    if (m_canLowerConsole && needsHeight) {
-        if (m_regularRows.isEmpty()) {
-            m_regularRows = m_rows->saveState();
-        }
+    const NodeTableView& table = m_nodes->table();
+    const int total = height() - m_rows->handleWidth();
+    const int rowHeight = scaled(kRowHeight);
+    const int rowsHeight = m_fittedNodeCount.value_or(0) * rowHeight;
+    int nodesHeight = total * kMajorPaneWeight / (kMajorPaneWeight + kMinorPaneWeight);
+    if (m_canLowerConsole && !table.isHidden() && 2 * rowsHeight > height()) {
         // The splitter gives the Console its minimum height.
-        m_rows->setSizes({height(), 1});
-    } else if (!m_regularRows.isEmpty()) {
-        m_rows->restoreState(std::exchange(m_regularRows, {}));
+        nodesHeight = total - 1;
+    } else if (m_map->isHidden() && rowsHeight > 0) {
+        const int rowsTop = table.viewport()->mapTo(m_nodes, QPoint()).y();
+        const int needed = rowsTop + rowsHeight + table.frameWidth();
+        const int available = total - m_messages->heightForRows(kPreferredConsoleRows);
+        const int fitted = std::clamp(available, needed, needed + kSpareTableRows * rowHeight);
+        nodesHeight = std::min(nodesHeight, fitted);
     }
+    m_rows->setSizes({nodesHeight, total - nodesHeight});
 }
 
 void ClusterPage::resetView() {
     m_messages->resetGroups();
     m_map->resetGroupTag();
     m_canLowerConsole = true;
+    m_fittedNodeCount.reset();
 }
 
 void ClusterPage::setProjectorMode(bool isOn) {
@@ -173,9 +209,7 @@ QVariantMap ClusterPage::saveLayout() const {
     for (const QSplitter* splitter : {m_rows, &m_nodes->views()}) {
         state[splitter->objectName()] = splitter->saveState();
     }
-    if (!m_regularRows.isEmpty()) {
-        state[m_rows->objectName()] = m_regularRows;
-    }
+    state[kRowsDraggedKey] = m_isSplitterDragged;
     return state;
 }
 
@@ -183,6 +217,7 @@ void ClusterPage::restoreLayout(const QVariantMap& state) {
     for (QSplitter* splitter : {m_rows, &m_nodes->views()}) {
         splitter->restoreState(state.value(splitter->objectName()).toByteArray());
     }
+    m_isSplitterDragged = state.value(kRowsDraggedKey).toBool();
 }
 
 }  // namespace swimscope::gui

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QVariantMap>
+#include <optional>
 
 #include "gui/pages/cluster/cluster_pane.h"
 #include "gui/pages/page.h"
@@ -39,7 +40,7 @@ public:
     void focusMainView() override;
     void focusFilter() override;
 
-    /// Discards the user's choices that are not saved, and lets the Console start low again.
+    /// Discards the user's choices that are not saved, and fits the panes to the next cluster.
     void resetView();
 
     QVariantMap saveLayout() const;
@@ -48,8 +49,11 @@ public:
 private:
     void makeViewSwitch();
     void updateViews();
-    /// Lowers an almost empty Console while the node table needs the height. The Console returns
-    /// to its share only once, so that a filter does not move the panes.
+    /// Fits the panes to the current number of nodes.
+    void fitToNodes();
+    /// Divides the height, unless the user has dragged the splitter. A short table gets its rows
+    /// and two spare ones, which yield to the first six rows of the Console. A long table lowers an
+    /// almost empty Console, but only once, so that a filter does not move the panes.
     void balanceHeights();
 
     const NodeTableModel& m_nodeModel;
@@ -61,10 +65,12 @@ private:
     QToolButton* m_tableButton;
     QToolButton* m_mapButton;
     bool m_isProjectorMode = false;
-    /// False after the Console has filled or the user has moved the splitter.
+    /// False after the Console has filled.
     bool m_canLowerConsole = true;
-    /// The state of m_rows before the Console was lowered. Empty unless the Console is lowered.
-    QByteArray m_regularRows;
+    bool m_isSplitterDragged = false;
+    /// The number of nodes after connecting or when the editor last opened, so that nothing moves
+    /// when a node joins. Unset while connecting. 0 for a new cluster, whose size is still unknown.
+    std::optional<int> m_fittedNodeCount;
 };
 
 }  // namespace swimscope::gui

@@ -189,6 +189,11 @@ void ConsolePane::labelGroupButton() {
     }
 }
 
+int ConsolePane::heightForRows(int rows) const {
+    const int composerHeight = m_composer->isHidden() ? 0 : m_composer->height();
+    return m_filter->height() + rows * scaled(kConsoleRowHeight) + composerHeight;
+}
+
 void ConsolePane::resetGroups() {
     for (QAction* action : m_groups->menu()->actions()) {
         action->setChecked(action->data().toInt() != ConsoleModel::Routine);

@@ -27,6 +27,8 @@ public:
     explicit ConsolePane(ConsoleModel& model, QWidget* parent = nullptr);
     ~ConsolePane() override;
     MessageComposer& composer() { return *m_composer; }
+    /// Returns the height, in pixels, at which `rows` rows fit above the composer as it is now.
+    int heightForRows(int rows) const;
     MessageInspector& inspector() { return *m_inspector; }
     QTableView& table() { return *m_table; }
     /// Makes the message in this row of the model the current item.

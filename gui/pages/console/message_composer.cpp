@@ -85,7 +85,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
                                   {m_unlock, 0, Qt::AlignBottom},
                                   {m_send, 0, Qt::AlignBottom}},
                                  {.spacing = 8});
-    makeColumnLayout(this, {m_noteRow, m_options, row}, {.margins = {12, 8, 12, 8}, .spacing = 6});
+    makeColumnLayout(this, {m_noteRow, m_options, row}, {.margins = {12, 6, 12, 6}, .spacing = 6});
 
     for (QWidget* field : findChildren<QWidget*>()) {
         // Ctrl+Enter in the menu of saved messages must not send the draft.
@@ -98,6 +98,9 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
         m_editor->setExpanded(isChecked);
         refreshPlaceholder();
         refresh();
+        if (isChecked) {
+            Q_EMIT editorOpened();
+        }
     });
     connect(m_recipients, &RecipientField::changed, this, [this] {
         m_isRecipientSuggested = false;
@@ -545,6 +548,11 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     m_envelope->setChecked(message.envelope);
     m_envelope->setVisible(!isSerf && canUseEnvelope());
     m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
+    if (isExpanded()) {
+        // The row of options already names the format.
+        m_showOptions->setText(tr("Options"));
+        return;
+    }
     // An option that changes the message must be evident while the row is hidden.
     const bool isCoalesced = message.coalesce && message.delivery == events::Delivery::UserEvent;
     const bool hasOptions = m_editor->hasEncodingOptions() || message.envelope || isCoalesced;

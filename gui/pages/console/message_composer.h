@@ -48,6 +48,7 @@ public:
     /// Sets the possible recipients.
     void setNodes(const NodeNames& names, const NodeApplicationMap& applications = {});
     void setNodeMatcher(NodeMatcher matcher);
+    void setTagLookup(TagLookup hasTag) { m_recipients->setTagLookup(std::move(hasTag)); }
     /// Addresses the draft to `node` and keeps its payload.
     void setTarget(const NodeName& node);
     /// Makes `node` the recipient of an empty draft, or withdraws the suggestion for nullopt. Never
@@ -78,6 +79,7 @@ Q_SIGNALS:
     void sendRequested(const OutgoingMessage& message);
     /// Emitted when the result of checkMessage() may have changed.
     void conditionsChanged();
+    void editorOpened();
 
 protected:
     void focusInEvent(QFocusEvent* event) override;

@@ -107,8 +107,9 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
     m_typeByte->setValidator(new QRegularExpressionValidator(byteValue, m_typeByte));
     m_encoding = makeWidget<QComboBox>(m_encodingPane, name + QLatin1String("JsonEncoding"));
     m_encoding->setAccessibleName(tr("Encoding"));
-    for (const auto syntax : {Source::Syntax::Json, Source::Syntax::Msgpack,
-                              Source::Syntax::Protobuf, Source::Syntax::Gob}) {
+    m_encoding->addItem(tr("Send as text"), static_cast<int>(Source::Syntax::Json));
+    for (const auto syntax :
+         {Source::Syntax::Msgpack, Source::Syntax::Protobuf, Source::Syntax::Gob}) {
         m_encoding->addItem(tr("Send as %1").arg(nameSyntax(syntax)), static_cast<int>(syntax));
     }
     makeColumnLayout(m_encodingPane,

@@ -153,7 +153,7 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
         }
     }
     // Free text is not accepted as a filter, because "db-1" would also select db-10.
-    const FilterTokens parsed = tokenizeFilter(text);
+    const FilterTokens parsed = tokenizeFilter(text, FieldSyntax::TagKeys);
     const bool isFilter =
         !parsed.error.isEmpty() || std::ranges::any_of(parsed.tokens, [](const FilterToken& token) {
             return !token.field.isEmpty();
@@ -161,6 +161,16 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
     return {isFilter && !m_known.contains(NodeName::fromUserInput(text)) ? Entry::Kind::Filter
                                                                          : Entry::Kind::Node,
             text};
+}
+
+QString RecipientField::describeUnavailableNode(const NodeName& name) const {
+    if (m_matcher && m_matcher(NodeFilter(QStringLiteral("state:dead")), name)) {
+        return tr("Cannot send to %1: the node is dead").arg(name.escaped());
+    }
+    if (m_matcher && m_matcher(NodeFilter(QStringLiteral("state:left")), name)) {
+        return tr("Cannot send to %1: the node has left").arg(name.escaped());
+    }
+    return tr("Unknown node: %1").arg(name.escaped());
 }
 
 QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
@@ -175,9 +185,14 @@ QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
     if (entry.kind == Entry::Kind::Node) {
         const NodeName name = NodeName::fromUserInput(entry.text);
         nodes << name;
-        return m_known.contains(name) ? QString() : tr("Unknown node: %1").arg(entry.text);
+        return m_known.contains(name) ? QString() : describeUnavailableNode(name);
     }
-    const NodeFilter filter(entry.text);
+    if (const QString key = NodeFilter::findAmbiguousKey(entry.text, m_hasTag); !key.isEmpty()) {
+        return tr("“%1” is both a field and a tag. Write “tag.%1=” for the tag or “%1:” for the "
+                  "field.")
+            .arg(key);
+    }
+    const NodeFilter filter(entry.text, m_hasTag);
     if (!filter.error().message.isEmpty()) {
         return filter.error().message;
     }

@@ -41,6 +41,7 @@ public:
     /// Sets the nodes that can be selected. Entries are kept even if their node is gone.
     void setKnownNodes(const NodeNames& names);
     void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
+    void setTagLookup(TagLookup hasTag) { m_hasTag = std::move(hasTag); }
     /// Replaces the entries with these nodes, or with "all" if `names` is empty.
     void setRecipients(const NodeNames& names);
     /// Returns the entries as entered, including the one that is being typed.
@@ -60,6 +61,8 @@ private:
     Entry parseEntry(const QString& text) const;
     /// Appends the nodes of `entry` to `nodes`. Returns an error message or an empty string.
     QString resolve(const Entry& entry, NodeNames& nodes) const;
+    /// Returns why a node that is not among the known nodes cannot be a recipient.
+    QString describeUnavailableNode(const NodeName& name) const;
     void commitText();
     void updateChips();
 
@@ -69,6 +72,7 @@ private:
     QList<Entry> m_entries;
     NodeNames m_known;
     NodeMatcher m_matcher;
+    TagLookup m_hasTag;
 };
 
 }  // namespace swimscope::gui

@@ -167,6 +167,12 @@ void NodeTableView::applyVisibilityAndWidths() {
     if (const qsizetype trend = optional.indexOf(int{NodeTableModel::RttTrend}); trend >= 0) {
         optional.move(trend, std::min(kColumnsPreferredToTrend, optional.size() - 1));
     }
+    // A column that is equal on all peers is dropped even before the trend.
+    std::stable_partition(optional.begin(), optional.end(), [this](int column) {
+        const int tag = column - NodeTableModel::ColumnCount;
+        return tag < 0 ||
+               !m_model->tagStatistics().constantKeys.contains(m_model->tagColumns()[tag]);
+    });
     std::ranges::reverse(optional);
     m_fitter->setOptionalColumns(optional);
     m_fitter->setPinnedColumns(pinned);

@@ -1,5 +1,7 @@
 #include <QAbstractButton>
 #include <QLabel>
+#include <QPlainTextEdit>
+#include <QSplitter>
 #include <QTableView>
 
 #include "gui/pages/frame/notice_bar.h"
@@ -127,6 +129,56 @@ private Q_SLOTS:
         notice.setMessage({});
         QTRY_VERIFY(isClickable(resume));
         QTRY_COMPARE(findArea(page), place);
+    }
+
+    void aShortTableLeavesTheHeightToTheConsole() {
+        WindowFixture app;
+        app.window->resize(1280, 720);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        const auto countRows = [&app](const char* name) {
+            const auto& table = app.find<QTableView>(name);
+            return table.viewport()->height() / table.rowHeight(0);
+        };
+        QTRY_COMPARE(countRows("nodeTable"), kDemoMembers + 2);
+
+        const auto& nodes = app.find<QWidget>("nodesView");
+        const int fitted = nodes.height();
+        app.find<QAbstractButton>("nodeViewSwitch1").click();
+        QVERIFY2(nodes.height() > fitted, "The map keeps its share");
+        app.find<QAbstractButton>("nodeViewSwitch0").click();
+        QCOMPARE(nodes.height(), fitted);
+
+        auto& options = app.find<QAbstractButton>("payloadOptionsButton");
+        options.click();
+        app.find<QPlainTextEdit>("payloadText").setPlainText("{\n\"a\": 1,\n\"b\": 2\n}");
+        app.advance();
+        QTRY_VERIFY(countRows("messageTable") >= 6);
+        QVERIFY(countRows("nodeTable") >= kDemoMembers);
+        QCOMPARE(options.text(), "Options");
+    }
+
+    void aDraggedSplitterStaysInPlaceAcrossARestart() {
+        WindowFixture app;
+        app.window->resize(1280, 720);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        QWidget* handle = app.find<QSplitter>("paneRows").handle(1);
+        const int fitted = app.find<QWidget>("nodesView").height();
+        const QPoint start = handle->rect().center();
+        QTest::mousePress(handle, Qt::LeftButton, {}, start);
+        QTest::mouseMove(handle, start + QPoint(0, 40));
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, start);
+        const int dragged = app.find<QWidget>("nodesView").height();
+        QVERIFY(dragged > fitted);
+        app.find<QAbstractButton>("payloadOptionsButton").click();
+        app.advance();
+        QCOMPARE(app.find<QWidget>("nodesView").height(), dragged);
+
+        app.window->close();
+        app.advance();
+        app.restartIn("en");
+        app.window->resize(1280, 720);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        QTRY_VERIFY(app.find<QWidget>("nodesView").height() > fitted);
     }
 
     void anEmptyConsoleLeavesTheHeightToManyNodes() {

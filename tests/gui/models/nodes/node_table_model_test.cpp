@@ -52,6 +52,19 @@ private Q_SLOTS:
         QCOMPARE(table(), (QStringList{"dead web-2", "alive db-1", "alive web-10"}));
     }
 
+    void filtersByTheKeyOfAnExistingTag() {
+        EventBuilder events;
+        applyEvents(
+            events.joined("a", 1, "rack=r1 raft_vsn=2").joined("b", 1, "rack=r13 raft_vsn=3"));
+        for (const char* text : {"rack=r13", "raft_vsn=3", "!Rack=r1"}) {
+            QCOMPARE(m_model->setFilter(text).message, QString());
+            QCOMPARE(table(), QStringList{"alive b"});
+        }
+        for (const char* typo : {"!rakc=r1", "!raft_vsm=3"}) {
+            QVERIFY(m_model->setFilter(typo).message.startsWith("Unknown field"));
+        }
+    }
+
     void countsStatesAndEmitsSignal() {
         QSignalSpy counts(m_model.get(), &NodeTableModel::countsChanged);
         EventBuilder events;

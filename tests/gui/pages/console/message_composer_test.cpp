@@ -462,6 +462,28 @@ private Q_SLOTS:
         QCOMPARE(field.recipients().error, "Unknown node: db-1");
     }
 
+    void resolvesTagKeysAndExplainsRefusedRecipients() {
+        NodeTableModel nodes;
+        swimscope::gui::test::EventBuilder builder;
+        builder.joined("db-1", 1, "raft_vsn=3 name=db").joined("web-1", 1, "raft_vsn=2");
+        nodes.apply(builder.joined("old").left("old").take());
+        RecipientField field;
+        field.setKnownNodes({"db-1", "web-1"});
+        field.setMatcher([&nodes](const NodeFilter& filter, const NodeName& name) {
+            return filter.matches(*nodes.record(name), {});
+        });
+        field.setTagLookup([&nodes](const QString& key) { return nodes.store().hasTag(key); });
+        const auto enter = [&field](const char* text) {
+            field.findChild<QLineEdit*>()->setText(text);
+            return field.recipients();
+        };
+        QCOMPARE(enter("raft_vsn=3").nodes, NodeNames{"db-1"});
+        QVERIFY(enter("!raft_vsm=3").error.startsWith("Unknown field"));
+        QVERIFY(enter("name=db").error.contains("tag.name"));
+        QCOMPARE(enter("name:web-1").nodes, NodeNames{"web-1"});
+        QCOMPARE(enter("old").error, "Cannot send to old: the node has left");
+    }
+
     void allOmitsDeadNodes() {
         NodeTableModel nodes;
         swimscope::gui::test::EventBuilder builder;

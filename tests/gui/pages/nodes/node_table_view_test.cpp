@@ -142,6 +142,23 @@ private Q_SLOTS:
         QVERIFY(titles().contains("version"));
     }
 
+    void dropsConstantColumnsBeforeAnyOther() {
+        m_model->reset({});
+        EventBuilder builder;
+        const std::string tags = "app=shop team=payments image=" + std::string(28, 'i');
+        builder.joined("a", 1, tags).joined("b", 1, tags).joined("c", 1, tags + "2");
+        applyEvents(builder);
+        for (int width = 1200; width > 400; width -= 20) {
+            m_view->resize(width, 300);
+            QCoreApplication::processEvents();
+            const QString shown = titles();
+            if (shown.contains("app") || shown.contains("team")) {
+                QVERIFY2(shown.contains("Trend image"), qPrintable(shown));
+            }
+        }
+        QVERIFY(!titles().contains("app"));
+    }
+
     void restoresChoicesInTheNextSession() {
         m_view->resize(1200, 300);
         showServices();
