@@ -175,11 +175,12 @@ bool SessionBridge::isMonitoring() const {
     return isRunning() && m_status.hasReachedCluster() && !m_status.isDemo();
 }
 
-QString SessionBridge::start(const ConnectionSettings& settings) {
+QString SessionBridge::start(const ConnectionSettings& settings, bool keepsMessages) {
     // Validate first, so that a typo does not end the running session.
     if (QString error = validateSettings(settings); !error.isEmpty()) {
         return error;
     }
+    m_keepsMessages = keepsMessages;
     stop();
     if (m_state != State::Idle) {
         m_pendingSettings = settings;
@@ -263,7 +264,7 @@ void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
     m_captureBridge.close();
-    m_models.reset(settings.capabilities());
+    m_models.reset(settings.capabilities(), m_keepsMessages && !settings.file());
     m_packetQueue = settings.packets;
     m_packets.reset(settings.capabilities().packets);
     m_recorder.reset();

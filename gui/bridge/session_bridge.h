@@ -76,7 +76,10 @@ public:
     /// running session is stopped first, because it may use the same port. The new one then starts
     /// asynchronously, and a failure appears in the status. Returns an error message, or an empty
     /// string if the session has started or is pending.
-    QString start(const ConnectionSettings& settings);
+    /// With `keepsMessages`, the Console keeps the messages of the previous sessions.
+    QString start(const ConnectionSettings& settings, bool keepsMessages = false);
+    /// Removes the messages that start() has kept.
+    void discardEarlierMessages() { m_models.discardEarlierMessages(); }
     /// Leaves gracefully in the background. Emits sessionDestroyed(), and then stopped() once all
     /// events have reached the models.
     void stop();
@@ -190,6 +193,8 @@ private:
     State m_state = State::Idle;
     std::thread m_shutdownThread;
     std::optional<ConnectionSettings> m_pendingSettings;
+    /// The argument of the latest start().
+    bool m_keepsMessages = false;
     /// See fail().
     QString m_failure;
 };

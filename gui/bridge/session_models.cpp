@@ -14,13 +14,23 @@ constexpr std::size_t kDigestBytes = 32'000'000;
 
 }  // namespace
 
-SessionModels::SessionModels() : m_digests(makeDigests()) {}
+SessionModels::SessionModels()
+    : m_digests(makeDigests()), m_earlierMessages(kDigestRecords, kDigestBytes) {}
 
 SessionModels::Digests SessionModels::makeDigests() {
     return {{kDigestRecords, kDigestBytes}, {kDigestLinks, kDigestBytes}};
 }
 
-void SessionModels::reset(const events::Capabilities& capabilities) {
+void SessionModels::reset(const events::Capabilities& capabilities, bool keepsMessages) {
+    if (keepsMessages) {
+        for (const events::FeedRecord& record : m_digests.all.records()) {
+            if (record.as<events::MessageRecord>()) {
+                m_earlierMessages.add(record);
+            }
+        }
+    } else {
+        m_earlierMessages = {kDigestRecords, kDigestBytes};
+    }
     m_capabilities = capabilities;
     m_digests = makeDigests();
     m_isLive = true;
@@ -28,6 +38,15 @@ void SessionModels::reset(const events::Capabilities& capabilities) {
     console.clear();
     nodes.reset(m_capabilities);
     resetExceptConsole();
+    console.apply(m_earlierMessages.records());
+}
+
+void SessionModels::discardEarlierMessages() {
+    m_earlierMessages = {kDigestRecords, kDigestBytes};
+    if (m_isLive) {
+        console.clear();
+        console.apply(m_digests.all.records());
+    }
 }
 
 void SessionModels::resetExceptConsole() {
@@ -121,8 +140,10 @@ void SessionModels::resumeLive() {
     m_isLive = true;
     // The links come first, because a status marks the results that are outdated.
     std::vector<events::FeedRecord> records = m_digests.links.records();
-    for (events::FeedRecord& record : m_digests.all.records()) {
-        records.push_back(std::move(record));
+    for (const events::FeedDigest* digest : {&m_earlierMessages, &m_digests.all}) {
+        for (events::FeedRecord& record : digest->records()) {
+            records.push_back(std::move(record));
+        }
     }
     show(records, /*isReset=*/true);
     if (m_hasEnded) {

@@ -19,8 +19,10 @@ class SessionModels {
 public:
     SessionModels();
 
-    /// Clears the models for a new source.
-    void reset(const events::Capabilities& capabilities);
+    /// Clears the models for a new source. With `keepsMessages`, the Console keeps its messages.
+    void reset(const events::Capabilities& capabilities, bool keepsMessages = false);
+    /// Removes the messages that reset() has kept.
+    void discardEarlierMessages();
     /// Discards all but the Console's rows, because the source has restarted its monotonic clock.
     void resetExceptConsole();
     /// Takes the next records of a session or a capture, and shows them unless a replay is open.
@@ -60,6 +62,8 @@ private:
 
     events::Capabilities m_capabilities;
     Digests m_digests;
+    /// The messages of earlier sessions with the same cluster. They are never recorded again.
+    events::FeedDigest m_earlierMessages;
     ClusterHeadline m_liveHeadline;
     bool m_isLive = true;
     bool m_hasEnded = false;

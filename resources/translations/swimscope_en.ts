@@ -233,4 +233,14 @@
             </translation>
         </message>
     </context>
+    <context>
+        <name>WelcomePage</name>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n node</numerusform>
+                <numerusform>%n nodes</numerusform>
+            </translation>
+        </message>
+    </context>
 </TS>

@@ -11297,6 +11297,12 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Programs that listen on the same TCP and UDP port. The list omits containers, Loki, Mimir and Tempo.</source>
             <translation>在同一 TCP 和 UDP 端口上监听的程序。列表不含容器、Loki、Mimir 和 Tempo。</translation>
         </message>
+        <message numerus="yes">
+            <source>%n node(s)</source>
+            <translation>
+                <numerusform>%n 个节点</numerusform>
+            </translation>
+        </message>
     </context>
     <context>
         <name>WindowMenus</name>
@@ -16885,10 +16891,6 @@ links down</source>
             <translation>请先输入有效的消息</translation>
         </message>
         <message>
-            <source>Name:</source>
-            <translation>名称：</translation>
-        </message>
-        <message>
             <source>Cannot save the message</source>
             <translation>无法保存消息</translation>
         </message>
@@ -16923,6 +16925,26 @@ links down</source>
         <message>
             <source>Cannot delete the message</source>
             <translation>无法删除消息</translation>
+        </message>
+        <message>
+            <source>Name</source>
+            <translation>名称</translation>
+        </message>
+        <message>
+            <source>Cancel</source>
+            <translation>取消</translation>
+        </message>
+        <message>
+            <source>Enter a name</source>
+            <translation>请输入名称</translation>
+        </message>
+        <message>
+            <source>The recipients are restored only in this cluster.</source>
+            <translation>接收方仅在此集群中恢复。</translation>
+        </message>
+        <message>
+            <source>Save</source>
+            <translation>保存</translation>
         </message>
     </context>
     <context>

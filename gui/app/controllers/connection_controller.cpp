@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/app_protocols/payload/payload.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
@@ -43,6 +44,13 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
         ConfirmDialog::showError(m_window, tr("Cannot diagnose the connection"), reason);
     });
     connect(&bridge, &SessionBridge::updated, this, &ConnectionController::rememberCluster);
+    connect(&bridge, &SessionBridge::updated, this, [this] {
+        if (!m_awaitsResponse && m_bridge.isMonitoring() &&
+            !m_bridge.status().clock().isReplaying()) {
+            checkForReplacedCluster();
+            rememberClusterSize();
+        }
+    });
     // A dialog must not open while the bridge is still completing the shutdown.
     connect(&bridge, &SessionBridge::stopped, this, &ConnectionController::onSessionStopped,
             Qt::QueuedConnection);
@@ -50,6 +58,7 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
 }
 
 void ConnectionController::connectPrompts() {
+    m_joinPrompt.setMetadataSource([this] { return findTypedMetadata(); });
     connect(&m_joinPrompt, &JoinPrompt::renamed, this, &ConnectionController::rememberNodeName);
     connect(&m_joinPrompt, &JoinPrompt::consented, this,
             &ConnectionController::rememberJoinConsent);
@@ -154,7 +163,15 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     resolveKubeContext(m_cluster.settings);
     const bool isSameTarget = cluster.settings.hasSeeds() &&
                               describeTarget(m_cluster.settings) == describeTarget(before.settings);
-    const bool isSameCluster = isSameTarget && m_bridge.status().hasReachedCluster();
+    // Two profiles can have the same private address in different networks.
+    const bool isOtherProfile =
+        !cluster.id.isEmpty() && !before.id.isEmpty() && cluster.id != before.id;
+    // After a failed attempt, the comparison is with the session before it.
+    const bool hasReachedCluster = m_bridge.status().hasReachedCluster();
+    const bool showsCluster = !isShowingFile() && (hasReachedCluster || !m_previousPeers.isEmpty());
+    const bool isSameCluster = isSameTarget && !isOtherProfile && showsCluster;
+    const NodeNames previousPeers =
+        hasReachedCluster && m_previousPeers.isEmpty() ? listPeers() : m_previousPeers;
     // Neither the dialog nor a profile stores --capture, so a reconnection keeps the previous pipe.
     if (m_cluster.settings.capture.empty() && isSameTarget) {
         m_cluster.settings.capture = before.settings.capture;
@@ -166,7 +183,7 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     }
     m_cluster.settings.clusterName = cluster.settings.isDemo() ? tr("Demo cluster") : clusterName();
     m_measurementConfirmed = false;
-    QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings));
+    QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings), isSameCluster);
     m_cluster.settings.clearPermissions();
     if (!error.isEmpty()) {
         if (m_bridge.isRunning()) {
@@ -178,6 +195,8 @@ QString ConnectionController::start(const ClusterProfile& cluster) {
     m_requestedMode = cluster.settings.mode;
     m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
     m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
+    m_previousPeers = isSameCluster ? previousPeers : NodeNames();
+    m_storedDetails = {};
     Q_EMIT started(isSameCluster);
     return {};
 }
@@ -204,6 +223,75 @@ void ConnectionController::addToRecents() {
     // Save now, so that the entry survives a crash.
     if (m_persistent) {
         m_recents.save();
+    }
+}
+
+void ConnectionController::editRecentDetails(const std::function<void(RecentDetails&)>& edit) {
+    if (m_persistent) {
+        m_recents.restore();
+    }
+    RecentDetails details = m_recents.findDetails(m_cluster.id, m_cluster.settings);
+    edit(details);
+    m_recents.setDetails(m_cluster.id, m_cluster.settings, details);
+    if (m_persistent) {
+        m_recents.save();
+    }
+}
+
+void ConnectionController::rememberClusterSize() {
+    constexpr std::chrono::seconds kSizeUpdateInterval(10);
+    const QString product =
+        QString::fromStdString(std::string(m_bridge.status().cluster().product().traits().name));
+    const int count = confirmationContext().livePeers;
+    const bool isNewProduct = m_storedDetails.nodeCount == 0 || product != m_storedDetails.product;
+    const bool isNewSize = count != m_storedDetails.nodeCount && m_nextSizeUpdate.hasExpired();
+    if (count == 0 || (!isNewProduct && !isNewSize)) {
+        return;
+    }
+    m_storedDetails = {.product = product, .nodeCount = count};
+    m_nextSizeUpdate.setRemainingTime(kSizeUpdateInterval);
+    editRecentDetails([&](RecentDetails& details) {
+        details.product = product;
+        details.nodeCount = count;
+    });
+}
+
+std::optional<base::Bytes> ConnectionController::findTypedMetadata() {
+    // Another window may have withdrawn the metadata after a crash.
+    if (m_persistent) {
+        m_recents.restore();
+    }
+    return m_recents.findDetails(m_cluster.id, m_cluster.settings).joinMeta;
+}
+
+NodeNames ConnectionController::listPeers() const {
+    NodeNames peers = m_bridge.nodes().nodeNames();
+    if (const std::optional<NodeName>& local = m_bridge.status().nodeName()) {
+        peers.removeAll(*local);
+    }
+    return peers;
+}
+
+void ConnectionController::checkForReplacedCluster() {
+    if (m_previousPeers.isEmpty()) {
+        return;
+    }
+    NodeNames running = listPeers();
+    running.removeIf([this](const NodeName& name) {
+        const NodeRecord* node = m_bridge.nodes().record(name);
+        return node == nullptr || node->state() != MemberState::Alive;
+    });
+    if (running.isEmpty()) {
+        return;
+    }
+    NodeNames previous = std::exchange(m_previousPeers, {});
+    std::sort(previous.begin(), previous.end());
+    const auto wasListed = [&previous](const NodeName& name) {
+        return std::binary_search(previous.begin(), previous.end(), name);
+    };
+    if (std::ranges::none_of(running, wasListed)) {
+        m_bridge.discardEarlierMessages();
+        Q_EMIT clusterReplaced();
     }
 }
 
@@ -246,12 +334,22 @@ void ConnectionController::rememberJoinConsent(const events::JoinPlan& plan,
         m_joinConsent.ackPayload = consent.ackPayload;
     }
     m_store.saveJoinConsent(m_cluster, m_joinConsent);
+    editRecentDetails([&](RecentDetails& details) {
+        // A plan that already has the typed metadata needs no edit to keep it.
+        if (consent.meta || details.joinMeta != plan.meta) {
+            details.joinMeta = consent.meta;
+        }
+        if (details.joinMeta && app_protocols::containsKnownKeyInFields(*details.joinMeta)) {
+            details.joinMeta.reset();
+        }
+    });
     m_cluster.settings.joinConsent = m_joinConsent;
 }
 
 void ConnectionController::withdrawJoinConsent() {
     m_joinConsent.risks.clear();
     m_store.removeJoinConsent(m_cluster.id);
+    editRecentDetails([](RecentDetails& details) { details.joinMeta.reset(); });
     m_cluster.settings.joinConsent.reset();
     noteAccessMode(AccessMode::Observe);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <QDeadlineTimer>
 #include <QMap>
 #include <QObject>
 #include <functional>
@@ -9,6 +10,7 @@
 #include "gui/app/controllers/join_prompt.h"
 #include "gui/app/controllers/remote_prompts.h"
 #include "gui/bridge/connection_doctor.h"
+#include "gui/models/common/node_name.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/models/connection/recent_clusters.h"
 #include "gui/pages/connect/connection_form.h"
@@ -90,6 +92,8 @@ public:
 Q_SIGNALS:
     /// `isSameCluster` is true if the session has the seeds of the one that the window showed.
     void started(bool isSameCluster);
+    /// Emitted after started(true) if the seeds turn out to have none of the earlier nodes.
+    void clusterReplaced();
     void diagnosingChanged();
 
 private:
@@ -108,6 +112,13 @@ private:
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
     void addToRecents();
+    /// Applies `edit` to the recent entry of the current cluster, if there is one.
+    void editRecentDetails(const std::function<void(RecentDetails&)>& edit);
+    void rememberClusterSize();
+    std::optional<base::Bytes> findTypedMetadata();
+    /// Returns the nodes in the table without the local node.
+    NodeNames listPeers() const;
+    void checkForReplacedCluster();
     /// Applies `edit` to the current cluster, its saved profile and its recent entry.
     void rememberSetting(const std::function<void(ConnectionSettings&)>& edit);
     /// Keeps a name from the join dialog for later connections, which may not show that dialog.
@@ -130,6 +141,12 @@ private:
     ClusterProfile m_cluster;
     /// True from the start of a session until rememberCluster() has stored `m_cluster`.
     bool m_awaitsResponse = false;
+    /// The peers of the previous session, until the current one has listed a running peer.
+    NodeNames m_previousPeers;
+    /// The product and the size that this session has stored last.
+    RecentDetails m_storedDetails;
+    /// Limits the writes to the settings while nodes join and leave.
+    QDeadlineTimer m_nextSizeUpdate;
     /// Keys that have worked, by describeTarget(). They are never saved.
     QMap<QStringList, std::vector<base::Bytes>> m_workingKeys;
     bool m_measurementConfirmed = false;

@@ -48,6 +48,9 @@ void JoinPrompt::update() {
     };
     m_dialog = new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production,
                               &m_window, isNameInUse, m_captureAction);
+    if (const auto meta = m_metadataSource ? m_metadataSource() : std::nullopt) {
+        m_dialog->prefillMetadata(*meta);
+    }
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &QDialog::accepted, this, &JoinPrompt::accept);
     connect(m_dialog, &QDialog::rejected, this, [this] {

@@ -2,6 +2,8 @@
 
 #include <QObject>
 #include <QPointer>
+#include <functional>
+#include <optional>
 
 #include "engine/session/command.h"
 #include "gui/models/connection/profile_store.h"
@@ -24,6 +26,9 @@ public:
     void request();
     /// Sets the action that the dialog offers instead of a join. It must outlive the dialogs.
     void setCaptureAction(QAction& action) { m_captureAction = &action; }
+    using MetadataSource = std::function<std::optional<base::Bytes>()>;
+    /// Sets the function that returns the metadata with which a dialog is prefilled.
+    void setMetadataSource(MetadataSource source) { m_metadataSource = std::move(source); }
     bool isOpen() const { return m_dialog && m_dialog->isVisible(); }
 
 Q_SIGNALS:
@@ -42,6 +47,7 @@ private:
     const ClusterProfile& m_cluster;
     QWidget& m_window;
     QAction* m_captureAction = nullptr;
+    MetadataSource m_metadataSource;
     bool m_isRequested = false;
     QPointer<JoinDialog> m_dialog;
     /// The plan in the open dialog, or the accepted plan until the session withdraws it.

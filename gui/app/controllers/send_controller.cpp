@@ -1,8 +1,10 @@
 #include "gui/app/controllers/send_controller.h"
 
+#include <QCryptographicHash>
 #include <QMainWindow>
 #include <QStatusBar>
 #include <QToolButton>
+#include <tuple>
 #include <utility>
 
 #include "engine/products/products.h"
@@ -14,6 +16,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/compare/compare_page.h"
 #include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/widget_kit.h"
@@ -26,6 +29,22 @@ diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Pr
     return diagnosis::findRecipient(
         products::all(), cluster, record.name().wireBytes(),
         hasRole ? *record.status.role() : products::all().describeMember(record.meta()));
+}
+
+/// Returns RecipientScope::address. A digest keeps the route's command out of saved messages.
+QString digestAddress(const ConnectionSettings& settings) {
+    if (settings.isDemo()) {
+        return QStringLiteral("demo");
+    }
+    if (!settings.hasSeeds() && !settings.attach()) {
+        return {};
+    }
+    QStringList parts = TextFormat::escapeNames(settings.seeds);
+    parts << TextFormat::escapeName(settings.attach() ? settings.attach()->socket : std::string())
+          << TextFormat::escapeName(settings.remoteCommand())
+          << TextFormat::escapeName(settings.label);
+    return QString::fromLatin1(
+        QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).toHex());
 }
 
 }  // namespace
@@ -55,21 +74,25 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
             &SendController::updateRecipients);
     // The peers' application (such as Serf) is detected only after the node list has arrived, so
     // update the recipients again when it changes.
-    connect(&bridge, &SessionBridge::updated, this, [this, last = std::pair(false, -1)]() mutable {
-        const SessionStatus& status = m_bridge.status();
-        const std::pair now(status.sendContext().usesSerfProtocol(),
-                            static_cast<int>(status.connectionState().kind));
-        if (last != now) {
-            last = now;
-            updateRecipients();
-        }
-    });
+    connect(&bridge, &SessionBridge::updated, this,
+            [this, last = std::tuple(false, std::string_view(), -1)]() mutable {
+                const SessionStatus& status = m_bridge.status();
+                const std::tuple now(status.sendContext().usesSerfProtocol(),
+                                     status.cluster().product().traits().id,
+                                     static_cast<int>(status.connectionState().kind));
+                if (last != now) {
+                    last = now;
+                    updateRecipients();
+                }
+            });
     connect(&bridge, &SessionBridge::started, this, [this] { setSendingAllowed(false); });
     connect(&connections, &ConnectionController::started, &console, [&console](bool isSameCluster) {
         if (!isSameCluster) {
             console.clearDraft();
         }
     });
+    connect(&connections, &ConnectionController::clusterReplaced, &console.composer(),
+            &MessageComposer::clearRecipients);
 }
 
 void SendController::refresh() {
@@ -84,6 +107,12 @@ void SendController::refresh() {
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
     ConsolePane& console = m_widgets.pages->messages();
+    const ClusterProfile& cluster = m_connections.clusterProfile();
+    const std::string product(status.cluster().product().traits().id);
+    console.composer().setRecipientScope(
+        m_connections.isShowingFile() ? RecipientScope()
+                                      : RecipientScope{cluster.id, digestAddress(cluster.settings),
+                                                       QString::fromStdString(product)});
     console.setSendContext(status.sendContext());
     console.setSendLocks(lock, findLock(events::Delivery::Broadcast));
 }

@@ -131,6 +131,8 @@ void MainWindow::connectSession() {
         }
         refresh();
     });
+    connect(&m_connections, &ConnectionController::clusterReplaced, m_widgets.pages,
+            &SessionPages::resetViews);
     connect(&m_navigator, &PageNavigator::pageShown, this, &MainWindow::tick);
     auto* ticker = new QTimer(this);
     connect(ticker, &QTimer::timeout, this, &MainWindow::tick);

@@ -37,6 +37,19 @@ bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
     return describeTarget(a.settings) == describeTarget(b.settings);
 }
 
+RecentCluster makeRecentCluster(const QString& profile, const ConnectionSettings& settings) {
+    RecentCluster recent;
+    recent.profile = profile;
+    recent.settings = settings;
+    recent.settings.clearKeys();
+    recent.settings.clearPermissions();
+    recent.settings.joinConsent.reset();
+    ClusterProfile unnamed;
+    unnamed.settings = settings;
+    recent.name = profileDisplayName(unnamed);
+    return recent;
+}
+
 }  // namespace
 
 RecentClusters::RecentClusters(const ProfileStore& store, QObject* parent)
@@ -78,15 +91,8 @@ QList<RecentCluster> RecentClusters::savedClusters() const {
 
 void RecentClusters::add(const QString& profile, const ConnectionSettings& settings,
                          base::WallTime now) {
-    RecentCluster recent;
-    recent.profile = profile;
-    recent.settings = settings;
-    recent.settings.clearKeys();
-    recent.settings.clearPermissions();
-    recent.settings.joinConsent.reset();
-    ClusterProfile unnamed;
-    unnamed.settings = settings;
-    recent.name = profileDisplayName(unnamed);
+    RecentCluster recent = makeRecentCluster(profile, settings);
+    recent.details = findDetails(profile, settings);
     recent.lastUsedAt = now;
     // A profile also replaces the entry from before the connection was saved.
     RecentCluster unsaved = recent;
@@ -96,6 +102,29 @@ void RecentClusters::add(const QString& profile, const ConnectionSettings& setti
     });
     m_recent.prepend(recent);
     m_recent = m_recent.mid(0, kMaxRecent);
+    Q_EMIT changed();
+}
+
+RecentDetails RecentClusters::findDetails(const QString& profile,
+                                          const ConnectionSettings& settings) const {
+    const RecentCluster wanted = makeRecentCluster(profile, settings);
+    for (const RecentCluster& recent : m_recent) {
+        // A profile that now has other addresses can be another cluster.
+        if (isSameCluster(recent, wanted) && recent.settings.seeds == settings.seeds) {
+            return recent.details;
+        }
+    }
+    return {};
+}
+
+void RecentClusters::setDetails(const QString& profile, const ConnectionSettings& settings,
+                                const RecentDetails& details) {
+    const RecentCluster wanted = makeRecentCluster(profile, settings);
+    for (RecentCluster& recent : m_recent) {
+        if (isSameCluster(recent, wanted)) {
+            recent.details = details;
+        }
+    }
     Q_EMIT changed();
 }
 
@@ -115,6 +144,11 @@ void RecentClusters::restore() {
         recent.settings = stored.settings;
         if (SettingsFile::value(recentKey(i, "commandApproved")).toBool()) {
             recent.settings.approveCommand();
+        }
+        recent.details.product = SettingsFile::value(recentKey(i, "product")).toString();
+        recent.details.nodeCount = SettingsFile::value(recentKey(i, "nodes")).toInt();
+        if (const QVariant meta = SettingsFile::value(recentKey(i, "joinMeta")); meta.isValid()) {
+            recent.details.joinMeta = base::toBytes(toBytesView(meta.toByteArray()));
         }
         if (error.isEmpty()) {
             m_recent << recent;
@@ -139,6 +173,11 @@ void RecentClusters::save() const {
             stored.settings = recent.settings;
             values[recentKey(i, "settings")] = profileToJson(stored);
             values[recentKey(i, "commandApproved")] = !recent.settings.needsApproval();
+            values[recentKey(i, "product")] = recent.details.product;
+            values[recentKey(i, "nodes")] = recent.details.nodeCount;
+            if (recent.details.joinMeta) {
+                values[recentKey(i, "joinMeta")] = toByteArray(*recent.details.joinMeta);
+            }
         }
     });
 }

@@ -11,6 +11,16 @@ namespace swimscope::gui {
 
 class ProfileStore;
 
+/// What the latest sessions with a cluster have found, and what the user has typed for it.
+struct RecentDetails {
+    /// The display name of the product.
+    QString product{};
+    /// Number of running nodes without the local node, or 0 if it is unknown.
+    int nodeCount = 0;
+    /// The metadata from the join dialog. It only prefills that dialog, and is no consent.
+    std::optional<base::Bytes> joinMeta{};
+};
+
 /// An entry in the list of recently used clusters.
 struct RecentCluster {
     /// Profile ID. Empty if the connection was never saved, in which case only `settings` (without
@@ -23,6 +33,7 @@ struct RecentCluster {
     ConnectionSettings settings;
     /// Time of the last connection, or nullopt for never.
     std::optional<base::WallTime> lastUsedAt;
+    RecentDetails details{};
 };
 
 /// List of recently used clusters, most recent first.
@@ -35,7 +46,13 @@ public:
     QList<RecentCluster> list(int maxCount) const;
     /// Returns all saved profiles, with recently used ones first.
     QList<RecentCluster> savedClusters() const;
+    /// Keeps the details of the entry that it replaces.
     void add(const QString& profile, const ConnectionSettings& settings, base::WallTime now);
+    /// Returns empty details for a cluster that is not listed.
+    RecentDetails findDetails(const QString& profile, const ConnectionSettings& settings) const;
+    /// Does nothing for a cluster that is not listed.
+    void setDetails(const QString& profile, const ConnectionSettings& settings,
+                    const RecentDetails& details);
     /// Loads the list from the SettingsFile, or saves it there. Keys are never included.
     void restore();
     void save() const;

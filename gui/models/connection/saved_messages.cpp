@@ -3,10 +3,13 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <algorithm>
+#include <filesystem>
 #include <optional>
+#include <utility>
 
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/payload.h"
@@ -23,6 +26,38 @@ constexpr events::Delivery kSavedDeliveries[] = {
     events::Delivery::Reliable, events::Delivery::BestEffort, events::Delivery::Broadcast,
     events::Delivery::UserEvent, events::Delivery::Query};
 
+/// The kind is stored, so that the name of a node that is gone is never read as a filter.
+constexpr std::pair<RecipientEntry::Kind, const char*> kRecipientKeys[] = {
+    {RecipientEntry::Kind::Node, "node"},
+    {RecipientEntry::Kind::Filter, "filter"},
+    {RecipientEntry::Kind::All, "all"}};
+
+QJsonArray encodeRecipients(const QList<RecipientEntry>& recipients) {
+    QJsonArray array;
+    for (const RecipientEntry& entry : recipients) {
+        for (const auto& [kind, key] : kRecipientKeys) {
+            if (kind == entry.kind) {
+                array.append(QJsonObject{{key, entry.text}});
+            }
+        }
+    }
+    return array;
+}
+
+/// Returns no recipients if one is invalid. An empty filter would select every node.
+QList<RecipientEntry> decodeRecipients(const QJsonArray& array) {
+    QList<RecipientEntry> recipients;
+    for (const QJsonValue& value : array) {
+        for (const auto& [kind, key] : kRecipientKeys) {
+            if (const QString text = value[key].toString(); !text.trimmed().isEmpty()) {
+                recipients.append({kind, text});
+                break;
+            }
+        }
+    }
+    return recipients.size() == array.size() ? recipients : QList<RecipientEntry>();
+}
+
 QByteArray encodeSavedMessage(const SavedMessage& saved) {
     const OutgoingMessage& message = saved.message;
     QJsonObject object{{"name", saved.name},
@@ -34,6 +69,12 @@ QByteArray encodeSavedMessage(const SavedMessage& saved) {
     } else if (message.delivery == events::Delivery::Query) {
         object["serfName"] = message.name;
         object["timeoutSeconds"] = static_cast<int>(base::toSeconds(message.timeout));
+    }
+    if (!saved.recipients.isEmpty()) {
+        object["recipients"] = encodeRecipients(saved.recipients);
+        object["cluster"] = QJsonObject{{"profile", saved.scope.profile},
+                                        {"address", saved.scope.address},
+                                        {"product", saved.scope.product}};
     }
     return QJsonDocument(object).toJson();
 }
@@ -63,10 +104,22 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
     if (const int seconds = object["timeoutSeconds"].toInt(); seconds > 0) {
         message.timeout = std::chrono::seconds(seconds);
     }
-    return SavedMessage{name, message};
+    const QJsonValue cluster = object["cluster"];
+    return SavedMessage{name,
+                        message,
+                        decodeRecipients(object["recipients"].toArray()),
+                        {cluster["profile"].toString(), cluster["address"].toString(),
+                         cluster["product"].toString()}};
 }
 
 }  // namespace
+
+bool RecipientScope::matches(const RecipientScope& other) const {
+    if (!profile.isEmpty() && !other.profile.isEmpty()) {
+        return profile == other.profile;
+    }
+    return !address.isEmpty() && address == other.address && product == other.product;
+}
 
 QString SavedMessages::defaultDirectory() {
     return QFileInfo(SettingsFile::path()).dir().filePath(QStringLiteral("messages"));
@@ -119,7 +172,11 @@ QString SavedMessages::save(const SavedMessage& saved) const {
     if (saved.name.isEmpty() || saved.name.size() > kMaxNameLength) {
         return tr("Invalid name: expected 1 to %1 characters.").arg(kMaxNameLength);
     }
-    if (base::containsKnownKey(saved.name.toStdString())) {
+    const auto hasKey = [](const QString& text) {
+        return base::containsKnownKey(text.toStdString());
+    };
+    if (hasKey(saved.name) ||
+        std::ranges::any_of(saved.recipients, hasKey, &RecipientEntry::text)) {
         return tr("The message contains a gossip key.");
     }
     if (QString reason = checkMessage(saved.message); !reason.isEmpty()) {
@@ -135,7 +192,8 @@ QString SavedMessages::save(const SavedMessage& saved) const {
 }
 
 QString SavedMessages::rename(const QString& name, const QString& newName) const {
-    const std::optional<SavedMessage> saved = readSavedMessage(findPath(name));
+    const QFileInfo file(findPath(name));
+    std::optional<SavedMessage> saved = readSavedMessage(file.filePath());
     if (!saved) {
         return tr("The message no longer exists.");
     }
@@ -145,8 +203,22 @@ QString SavedMessages::rename(const QString& name, const QString& newName) const
     if (contains(newName)) {
         return tr("Another message has this name.");
     }
-    const QString error = save({newName, saved->message});
-    return error.isEmpty() ? remove(name) : error;
+    if (file.isSymLink()) {
+        std::error_code failure;
+        std::filesystem::copy_symlink(file.filesystemFilePath(),
+                                      QFileInfo(findPath(newName)).filesystemFilePath(), failure);
+        if (failure) {
+            return QString::fromStdString(failure.message());
+        }
+    }
+    saved->name = newName;
+    if (QString error = save(*saved); !error.isEmpty()) {
+        if (file.isSymLink()) {
+            remove(newName);
+        }
+        return error;
+    }
+    return remove(name);
 }
 
 QString SavedMessages::remove(const QString& name) const {

@@ -5,13 +5,30 @@
 #include <QStringList>
 
 #include "gui/models/connection/outgoing_message.h"
+#include "gui/models/connection/recipient_entry.h"
 
 namespace swimscope::gui {
 
+/// Identifies the cluster in which the recipients of a saved message were chosen.
+struct RecipientScope {
+    /// The ID of the profile. Empty for a connection that is not saved.
+    QString profile{};
+    /// A digest of the entered addresses, the route and the label. Empty if there is no address.
+    QString address{};
+    /// The ID of the product.
+    QString product{};
+
+    /// Compares the profiles if both scopes have one, and otherwise the address and the product.
+    bool matches(const RecipientScope& other) const;
+};
+
 struct SavedMessage {
     QString name;
-    /// Has no recipients and no envelope.
+    /// Its nodes and its envelope are not stored.
     OutgoingMessage message;
+    /// Valid only in `scope`. Empty for a gossiped message and in a file of version 0.7.0.
+    QList<RecipientEntry> recipients{};
+    RecipientScope scope{};
 };
 
 /// The messages that the user has saved under a name. Each is a private JSON file, and nothing is
@@ -42,7 +59,7 @@ public:
     bool contains(const QString& name) const;
     /// Replaces a message with the same name.
     QString save(const SavedMessage& saved) const;
-    /// Fails if `newName` is in use.
+    /// Fails if `newName` is in use. A symbolic link remains a link to the same file.
     QString rename(const QString& name, const QString& newName) const;
     QString remove(const QString& name) const;
 

@@ -162,6 +162,13 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     fitFormToScreen(*this, *m_scroll);
 }
 
+void JoinDialog::prefillMetadata(const base::Bytes& meta) {
+    if (m_meta && meta != m_plan.meta) {
+        m_meta->setBytes(meta);
+        m_detailsButton->setChecked(true);
+    }
+}
+
 void JoinDialog::showDetails(QWidget& details, bool isVisible) {
     details.setVisible(isVisible);
     fitFormToScreen(*this, *m_scroll);

@@ -87,6 +87,16 @@ QString describeSeeds(const RecentCluster& recent) {
     return QStringLiteral("%1 +%2").arg(first, TextFormat::number(seeds.size() - 1)).trimmed();
 }
 
+/// Returns a text such as "Consul, 6 nodes", or an empty string if the size is unknown.
+QString describeRecentDetails(const RecentDetails& details) {
+    if (details.nodeCount <= 0) {
+        return {};
+    }
+    const QString nodes = WelcomePage::tr("%n node(s)", nullptr, details.nodeCount);
+    return details.product.isEmpty() ? nodes
+                                     : WelcomePage::tr("%1, %2").arg(details.product, nodes);
+}
+
 /// Creates a row of the recent clusters. WelcomePage::tick() fills in its mode and time.
 QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent) {
     auto* row = makeWidget<QWidget>(parent, QStringLiteral("recentRow"));
@@ -117,7 +127,12 @@ QWidget* makeRecentRow(QWidget* parent, const RecentCluster& recent) {
     address->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* when = makeLabel(row, QStringLiteral("recentTime"), FontRole::Small, "secondary");
     name->setAccessibleName(recent.name);
-    auto* line = makeRowLayout(row, {swatch, name, {address, 1}}, {.spacing = 8});
+    auto* details = makeWidget<ElidedNameLabel>(row, QStringLiteral("recentDetails"));
+    details->setFont(fontForRole(FontRole::Small));
+    details->setTextFormat(Qt::PlainText);
+    details->setProperty("tone", "secondary");
+    setTextOrHide(*details, describeRecentDetails(recent.details));
+    auto* line = makeRowLayout(row, {swatch, name, details, {address, 1}}, {.spacing = 8});
     if (recent.production) {
         QLabel* badge = makeLabel(row, QStringLiteral("recentBadge"), FontRole::Tiny, "production");
         badge->setText(WelcomePage::tr("production"));
@@ -382,6 +397,7 @@ void WelcomePage::tick(base::WallTime now) {
         const QString last = when.isEmpty() ? mode : tr("%1, %2").arg(mode, when);
         QListWidgetItem* item = m_recent->item(row);
         item->setData(Qt::AccessibleTextRole, tr("%1, %2").arg(recent.name, last));
+        item->setData(Qt::AccessibleDescriptionRole, describeRecentDetails(recent.details));
         auto* label = m_recent->itemWidget(item)->findChild<QLabel*>(QStringLiteral("recentTime"));
         label->setText(last);
         label->setAccessibleName(last);

@@ -189,15 +189,21 @@ void MessageComposer::makeForm() {
 }
 
 void MessageComposer::makeSavedButton() {
-    const auto readDraft = [this]() -> std::optional<OutgoingMessage> {
+    const auto readDraft = [this]() -> std::optional<SavedMessage> {
         const MessageDraft current = draft();
-        const bool isValid = hasDraftInput(current) && !current.payloadError;
-        return isValid ? std::optional(current.message) : std::nullopt;
+        if (!hasDraftInput(current) || current.payloadError) {
+            return std::nullopt;
+        }
+        SavedMessage saved{.name = {}, .message = current.message, .scope = m_scope};
+        if (hasRecipientList(current.message.delivery)) {
+            saved.recipients = m_recipients->entries();
+        }
+        return saved;
     };
     const auto isOffered = [this](events::Delivery method) {
         return offeredDeliveries().contains(method);
     };
-    m_savedMenu = new SavedMessageMenu({readDraft, isOffered}, this);
+    m_savedMenu = new SavedMessageMenu({readDraft, isOffered, deliveryName}, this);
     m_showSaved = makeButton(this, QStringLiteral("savedMessagesButton"), nullptr,
                              QStringLiteral("bookmark"));
     m_showSaved->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -208,15 +214,21 @@ void MessageComposer::makeSavedButton() {
             &MessageComposer::loadSavedMessage);
 }
 
-void MessageComposer::loadSavedMessage(const OutgoingMessage& message) {
-    editMessage(message);
-    m_recipients->clear();
-    m_savedPayload = message.payload;
+void MessageComposer::loadSavedMessage(const SavedMessage& saved) {
+    m_savedPayload = saved.message.payload;
+    expandForPayload(saved.message.payload);
+    replaceDraft(saved.message,
+                 saved.scope.matches(m_scope) ? saved.recipients : QList<RecipientEntry>());
+    refresh();
     setFocus();
 }
 
 void MessageComposer::saveMessage(const OutgoingMessage& message) {
-    m_savedMenu->save(message);
+    SavedMessage saved{.name = {}, .message = message, .scope = m_scope};
+    for (const NodeName& node : message.nodes) {
+        saved.recipients.append({RecipientEntry::Kind::Node, node.escaped()});
+    }
+    m_savedMenu->save(saved);
 }
 
 bool MessageComposer::isExpanded() const {
@@ -282,14 +294,25 @@ void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
 }
 
 void MessageComposer::setMessage(const OutgoingMessage& message) {
+    replaceDraft(message, std::nullopt);
+}
+
+void MessageComposer::replaceDraft(const OutgoingMessage& message,
+                                   const std::optional<QList<RecipientEntry>>& entries) {
     // Undo must also restore the recipients, or the old payload would be sent to the new ones.
-    const auto restore = [this, previous = draft().message, entries = m_recipients->entries()] {
+    const auto restore = [this, previous = draft().message,
+                          previousEntries = m_recipients->entries()] {
         setDestination(previous);
-        m_recipients->setEntries(entries);
+        m_recipients->setEntries(previousEntries);
     };
-    setDestination(message);
-    m_editor->replacePayload(message.payload, restore,
-                             [this, message] { setDestination(message); });
+    const auto apply = [this, message, entries] {
+        setDestination(message);
+        if (entries) {
+            m_recipients->setEntries(*entries);
+        }
+    };
+    apply();
+    m_editor->replacePayload(message.payload, restore, apply);
 }
 
 void MessageComposer::setDestination(const OutgoingMessage& message) {
@@ -299,11 +322,15 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
     m_envelopeChoice = message.envelope;
 }
 
-void MessageComposer::editMessage(const OutgoingMessage& message) {
-    // Expanding comes first, because it rewrites the text and thereby clears the undo history.
-    if (app_protocols::toJsonSource(toBytesView(message.payload))) {
+/// Must precede replaceDraft(), because expanding rewrites the text and clears the undo history.
+void MessageComposer::expandForPayload(const QByteArray& payload) {
+    if (app_protocols::toJsonSource(toBytesView(payload))) {
         m_showOptions->setChecked(true);
     }
+}
+
+void MessageComposer::editMessage(const OutgoingMessage& message) {
+    expandForPayload(message.payload);
     setMessage(message);
 }
 
@@ -506,7 +533,10 @@ void MessageComposer::refresh() {
     refreshOptions(current.message);
     refreshNote(current, error);
     const auto count = static_cast<int>(current.message.nodes.size());
-    m_send->setText(count > 1 ? tr("Send to %n node(s)", nullptr, count) : tr("Send"));
+    const bool hasFilter = std::ranges::count(m_recipients->entries(), RecipientEntry::Kind::Filter,
+                                              &RecipientEntry::kind) > 0;
+    const bool showsCount = count > 1 || (count == 1 && hasFilter);
+    m_send->setText(showsCount ? tr("Send to %n node(s)", nullptr, count) : tr("Send"));
     setDisabledReason(*m_send, error);
     updateWrapping();
 }
@@ -592,8 +622,12 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     } else {
         m_note->setText(describeDelivery(method));
     }
+    // In another cluster, a saved message loads without recipients, which is not an error either.
+    const bool awaitsRecipients =
+        current.message.wasSeen && hasRecipientList(method) && m_recipients->isEmpty();
     const char* tone = !showsError && !warning.isEmpty() ? "warning" : "secondary";
-    setStyleProperty(*m_note, "tone", QLatin1String(isInputError ? "error" : tone));
+    setStyleProperty(*m_note, "tone",
+                     QLatin1String(isInputError && !awaitsRecipients ? "error" : tone));
     m_useBestEffort->setVisible(canSendToAllInstead(current));
     m_size->setText(current.sizeText());
     m_size->setVisible(hasInput && !current.payloadError);

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/payload/payload_source.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
+#include "gui/models/connection/saved_messages.h"
 #include "gui/pages/console/recipient_field.h"
 
 class QBoxLayout;
@@ -61,7 +62,10 @@ public:
     void editMessage(const OutgoingMessage& message);
     /// Asks for a name, and adds `message` to the saved messages.
     void saveMessage(const OutgoingMessage& message);
+    /// Sets the current cluster, which decides whether a saved message loads with its recipients.
+    void setRecipientScope(const RecipientScope& scope) { m_scope = scope; }
     void clearDraft();
+    void clearRecipients() { m_recipients->clear(); }
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     bool isLockedPermanently() const { return m_directLock && m_directLock->isPermanent; }
@@ -99,7 +103,11 @@ private:
     void makeOptionsRow();
     void makeForm();
     void makeSavedButton();
-    void loadSavedMessage(const OutgoingMessage& message);
+    void loadSavedMessage(const SavedMessage& saved);
+    void expandForPayload(const QByteArray& payload);
+    /// Like setMessage(). If `entries` is set, it replaces the nodes of `message`.
+    void replaceDraft(const OutgoingMessage& message,
+                      const std::optional<QList<RecipientEntry>>& entries);
     /// Applies all of `message` except its payload.
     void setDestination(const OutgoingMessage& message);
     void makeSendButtons();
@@ -145,6 +153,7 @@ private:
     SavedMessageMenu* m_savedMenu;
     /// The payload of the saved message that was loaded last.
     std::optional<QByteArray> m_savedPayload;
+    RecipientScope m_scope;
     QCheckBox* m_envelope;
     /// Unset until the user or a loaded message has selected or cleared the envelope.
     std::optional<bool> m_envelopeChoice;

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "gui/models/common/node_name.h"
+#include "gui/models/connection/recipient_entry.h"
 #include "gui/models/filter/node_filter.h"
 
 class QLineEdit;
@@ -21,13 +22,7 @@ class RecipientField final : public QFrame {
     Q_OBJECT
 
 public:
-    struct Entry {
-        enum class Kind { Node, Filter, All };
-        Kind kind = Kind::Node;
-        QString text;
-
-        bool operator==(const Entry&) const = default;
-    };
+    using Entry = RecipientEntry;
 
     struct Recipients {
         /// The nodes that any entry selects, including the entry that is being typed. Sorted.

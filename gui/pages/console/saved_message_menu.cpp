@@ -1,6 +1,10 @@
 #include "gui/pages/console/saved_message_menu.h"
 
-#include <QInputDialog>
+#include <QBoxLayout>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
 #include <utility>
 
 #include "engine/app_protocols/payload/payload.h"
@@ -8,6 +12,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/row_menu.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -36,8 +41,9 @@ void SavedMessageMenu::fill() {
     for (const SavedMessage& saved : listing.messages) {
         const QString text =
             RowMenu::toItemText(*this, TextFormat::escapeName(saved.name.toStdString()));
-        QAction* item =
-            addAction(text, this, [this, saved] { Q_EMIT messageChosen(saved.message); });
+        // A menu shows the text after a tab in a second column.
+        QAction* item = addAction(text + u'\t' + summarize(saved.message), this,
+                                  [this, saved] { Q_EMIT messageChosen(saved); });
         item->setToolTip(TextFormat::toolTip(translatePhrase(
             app_protocols::previewPayloadTree(toBytesView(saved.message.payload), kPreviewChars))));
         if (!m_composer.isOffered(saved.message.delivery)) {
@@ -54,9 +60,9 @@ void SavedMessageMenu::fill() {
                   });
     }
     addSeparator();
-    const std::optional<OutgoingMessage> draft = m_composer.readDraft();
+    const std::optional<SavedMessage> draft = m_composer.readDraft();
     QAction* saveItem = addAction(tr("Save message…"), this,
-                                  [this, draft] { save(draft.value_or(OutgoingMessage())); });
+                                  [this, draft] { save(draft.value_or(SavedMessage())); });
     if (!draft) {
         setDisabledReason(*saveItem, tr("Enter a valid message first"));
     }
@@ -66,20 +72,67 @@ void SavedMessageMenu::fill() {
     }
 }
 
-std::optional<QString> SavedMessageMenu::askForName(const QString& title, const QString& name) {
-    bool isAccepted = false;
-    const QString text = QInputDialog::getText(parentWidget()->window(), title, tr("Name:"),
-                                               QLineEdit::Normal, name, &isAccepted);
-    return isAccepted ? std::optional(text.trimmed()) : std::nullopt;
+QString SavedMessageMenu::summarize(const OutgoingMessage& message) const {
+    constexpr int kSummaryChars = 32;
+    QStringList parts{
+        m_composer.deliveryName(message.delivery),
+        RowMenu::toItemText(*this, TextFormat::escapeName(message.name.toStdString())),
+        RowMenu::toItemText(*this, translatePhrase(app_protocols::previewPayloadTree(
+                                       toBytesView(message.payload), kSummaryChars)))};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
 }
 
-void SavedMessageMenu::save(const OutgoingMessage& message) {
+std::optional<QString> SavedMessageMenu::askForName(const QString& title, const QString& action,
+                                                    const QString& name, const QString& note) {
+    constexpr int kNameFieldWidth = 380;
+    QDialog dialog(parentWidget()->window());
+    dialog.setObjectName(QStringLiteral("messageNameDialog"));
+    dialog.setWindowTitle(title);
+    dialog.setAccessibleName(title);
+    QLabel* heading = makeLabel(&dialog, QStringLiteral("messageNameTitle"), FontRole::Title);
+    heading->setText(title);
+    auto* field = makeWidget<QLineEdit>(&dialog, QStringLiteral("messageName"));
+    field->setAccessibleName(tr("Name"));
+    field->setPlaceholderText(field->accessibleName());
+    field->setMaxLength(SavedMessages::kMaxNameLength);
+    field->setMinimumWidth(scaled(kNameFieldWidth));
+    field->setText(name);
+    field->selectAll();
+    QLabel* hint =
+        makeParagraph(&dialog, QStringLiteral("messageNameNote"), FontRole::Small, "secondary");
+    setTextOrHide(*hint, note);
+    QPushButton* cancel = makeButton(&dialog, QStringLiteral("confirmCancel"));
+    cancel->setText(tr("Cancel"));
+    QPushButton* accept = makeButton(&dialog, QStringLiteral("confirmDo"), "primary");
+    accept->setText(action);
+    accept->setDefault(true);
+    const auto validate = [field, accept] {
+        setDisabledReason(*accept, reasonIf(field->text().trimmed().isEmpty(), tr("Enter a name")));
+    };
+    validate();
+    connect(field, &QLineEdit::textChanged, &dialog, validate);
+    connect(cancel, &QPushButton::clicked, &dialog, &QDialog::reject);
+    connect(accept, &QPushButton::clicked, &dialog, &QDialog::accept);
+    QLayout* footer = makeRowLayout(nullptr, {Stretch{}, cancel, accept}, {.spacing = 8});
+    makeColumnLayout(&dialog, {heading, field, hint, Spacing{8}, footer},
+                     {.margins = {20, 16, 20, 16}, .spacing = 8});
+    if (dialog.exec() != QDialog::Accepted) {
+        return std::nullopt;
+    }
+    return field->text().trimmed();
+}
+
+void SavedMessageMenu::save(SavedMessage saved) {
     const QString failure = tr("Cannot save the message");
-    if (const QString reason = SavedMessages::checkMessage(message); !reason.isEmpty()) {
+    if (const QString reason = SavedMessages::checkMessage(saved.message); !reason.isEmpty()) {
         showError(failure, reason);
         return;
     }
-    const std::optional<QString> name = askForName(tr("Save message"), message.name);
+    const QString note = reasonIf(!saved.recipients.isEmpty(),
+                                  tr("The recipients are restored only in this cluster."));
+    const std::optional<QString> name =
+        askForName(tr("Save message"), tr("Save"), saved.message.name, note);
     if (!name) {
         return;
     }
@@ -89,12 +142,14 @@ void SavedMessageMenu::save(const OutgoingMessage& message) {
                                    tr("Replace"),
                                    {}};
     if (!m_store.contains(*name) || ConfirmDialog::confirm(replacement, parentWidget()->window())) {
-        showError(failure, m_store.save({*name, message}));
+        saved.name = *name;
+        showError(failure, m_store.save(saved));
     }
 }
 
 void SavedMessageMenu::rename(const QString& name) {
-    if (const std::optional<QString> newName = askForName(tr("Rename message"), name)) {
+    if (const std::optional<QString> newName =
+            askForName(tr("Rename message"), tr("Rename"), name, {})) {
         showError(tr("Cannot rename the message"), m_store.rename(name, *newName));
     }
 }

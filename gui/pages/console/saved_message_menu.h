@@ -16,20 +16,24 @@ class SavedMessageMenu final : public QMenu {
 public:
     struct Composer {
         /// Returns nullopt if the draft is empty or invalid.
-        std::function<std::optional<OutgoingMessage>()> readDraft;
+        std::function<std::optional<SavedMessage>()> readDraft;
         std::function<bool(events::Delivery)> isOffered;
+        std::function<QString(events::Delivery)> deliveryName;
     };
 
     SavedMessageMenu(Composer composer, QWidget* parent);
-    /// Asks for a name and saves `message`. Errors are shown in a dialog.
-    void save(const OutgoingMessage& message);
+    /// Asks for a name and saves `saved` under it. Errors are shown in a dialog.
+    void save(SavedMessage saved);
 
 Q_SIGNALS:
-    void messageChosen(const OutgoingMessage& message);
+    void messageChosen(const SavedMessage& saved);
 
 private:
     void fill();
-    std::optional<QString> askForName(const QString& title, const QString& name);
+    /// Returns the delivery method and the start of the payload.
+    QString summarize(const OutgoingMessage& message) const;
+    std::optional<QString> askForName(const QString& title, const QString& action,
+                                      const QString& name, const QString& note);
     void rename(const QString& name);
     void remove(const QString& name);
     void showError(const QString& title, const QString& error);

@@ -89,6 +89,42 @@ private Q_SLOTS:
         QVERIFY(isAsking());
     }
 
+    void recentPrefillsTheTypedMetadataUntilACrash() {
+        const auto joinFromRecent = [this] {
+            m_fixture->close();
+            m_fixture->open();
+            auto* connections = m_fixture->window->findChild<ConnectionController*>();
+            RecentCluster recent = connections->recents().list(1).at(0);
+            recent.settings.mode = AccessMode::Join;
+            connections->startRecentCluster(recent);
+            m_fixture->cluster.drain();
+        };
+        const auto acceptedMeta = [this] {
+            press("confirmDo");
+            return std::get<session::AcceptJoinCommand>(m_script.commands.at(0)).meta;
+        };
+        QTest::keyClicks(&m_fixture->find<QLineEdit>("welcomeSeed"), "10.0.0.1");
+        press("welcomeJoin");
+        m_fixture->cluster.drain();
+        press("joinMetaFormat1");
+        m_fixture->find<QPlainTextEdit>("joinMetaText").setPlainText("08 01 ff");
+        press("confirmDo");
+
+        joinFromRecent();
+        QVERIFY(isAsking() && m_plan->meta != (base::Bytes{8, 1, 0xff}) &&
+                m_script.commands.empty());
+        QVERIFY(m_fixture->find<QPlainTextEdit>("joinMetaText").isVisible());
+        QVERIFY(acceptedMeta() == (base::Bytes{8, 1, 0xff}));
+
+        const events::SessionNotice crash{events::SessionNotice::Severity::Error,
+                                          base::verbatim("crash"), /*persistent=*/true};
+        m_script.records = EventBuilder().add(crash).add(events::ConnectionState()).take();
+        m_fixture->cluster.drain();
+        joinFromRecent();
+        QVERIFY(isAsking());
+        QVERIFY(!acceptedMeta());
+    }
+
     void onlyTheUnchangedProfileRemembersTheConsent() {
         ClusterProfile profile;
         profile.name = "kv";

@@ -8,12 +8,14 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
 #include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QTableView>
 #include <QTimer>
 
+#include "gui/app/controllers/connection_controller.h"
 #include "gui/lab/lab_window.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/inspector/inspector.h"
@@ -21,6 +23,9 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/console_rows.h"
+#include "tests/gui/support/event_builder.h"
+#include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/scripted_session.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -34,6 +39,7 @@ class ThreeUsesEndToEndTest : public QObject {
     using Controls = QMap<QString, QString>;
 
     QTemporaryDir m_historyFolder;
+    Script m_script;
     std::unique_ptr<WindowFixture> m_app;
     /// The controls at the start of the first use.
     Controls m_initial;
@@ -69,6 +75,30 @@ class ThreeUsesEndToEndTest : public QObject {
         click("welcomeObserve");
         m_app->advance();
         QCOMPARE(m_app->aliveCount(), 5);
+    }
+
+    void reconnect() {
+        auto& connections = *m_app->window->findChild<ConnectionController*>();
+        connections.reconnect(connections.clusterProfile().settings);
+        m_app->advance();
+        m_app->advance();
+    }
+    qsizetype countMessages(const char* text) const {
+        return listMessages(bridge().console()).filter(text).size();
+    }
+    QString recipients() const {
+        return m_app->find<QWidget>("recipientText").accessibleDescription();
+    }
+    void chooseSavedMessageItem(const char* text) {
+        auto& menu = m_app->find<QMenu>("savedMessageMenu");
+        Q_EMIT menu.aboutToShow();
+        for (QAction* item : menu.actions()) {
+            if (item->text().startsWith(text)) {
+                item->trigger();
+                return;
+            }
+        }
+        QFAIL(text);
     }
 
     Controls readControls() const {
@@ -160,6 +190,11 @@ private Q_SLOTS:
         QVERIFY(bridge().status().isMember());
         m_app->window->selectNode("db-1");
         m_app->find<QPlainTextEdit>("payloadText").setPlainText("hello");
+        QTimer::singleShot(0, this, [this] {
+            m_app->find<QLineEdit>("messageName").setText("greeting");
+            QTest::keyClick(&m_app->find<QLineEdit>("messageName"), Qt::Key_Return);
+        });
+        chooseSavedMessageItem("Save message");
         click("sendButton");
         m_app->advance();
         QVERIFY(listMessages(bridge().console()).join(' ').contains("hello"));
@@ -181,6 +216,10 @@ private Q_SLOTS:
         m_app->advance();
         QCOMPARE(m_app->aliveCount(), kDemoMembers);
         verifyNoTraces();
+        // The demo also has a node db-1.
+        chooseSavedMessageItem("greeting");
+        QCOMPARE(recipients(), "");
+        m_app->find<QPlainTextEdit>("payloadText").clear();
         const auto& title = m_app->find<QWidget>("overviewTitle");
         const double size = title.font().pointSizeF();
         m_app->action("actionProjector").trigger();
@@ -220,11 +259,46 @@ private Q_SLOTS:
         QVERIFY(!m_app->window->isFullScreen() && m_app->window->menuBar()->isVisible());
         QCOMPARE(&theme(), &Theme::light());
         QCOMPARE(m_app->find<QListWidget>("recentList").count(), 1);
+        QVERIFY(m_app->find<QLabel>("recentDetails").text().endsWith("5 nodes"));
         m_app->cluster.reset({});
         observe();
         verifyNoTraces();
         QVERIFY(m_app->find<QTableView>("nodeTable").isVisible());
         QVERIFY(m_app->find<QTableView>("nodeTable").isColumnHidden(NodeTableModel::Address));
+    }
+
+    void sendsASavedMessageAndKeepsItsRowAcrossReconnections() {
+        chooseSavedMessageItem("greeting");
+        QCOMPARE(recipients(), "db-1");
+        m_app->advance();
+        QCOMPARE(countMessages("hello"), 0);
+        click("sendButton");
+        m_app->advance();
+        confirm("confirmDo", [this] { m_app->action("actionDisconnect").trigger(); });
+        reconnect();
+        QCOMPARE(countMessages("hello"), 1);
+        reconnect();
+        QCOMPARE(countMessages("hello"), 1);
+        QCOMPARE(recipients(), "db-1");
+    }
+
+    void clearsRecipientsAndMessagesForANewClusterAtTheSameAddress() {
+        m_app->window->selectNode("db-1");
+        const QString nodeView = pages().inspector().currentView().objectName();
+        bridge().setSessionFactory(
+            [this](const ConnectionSettings&) -> std::unique_ptr<swimscope::session::Session> {
+                EventBuilder script;
+                script.started("scope").joined("other");
+                script.add(swimscope::poller::PollerEvent(swimscope::poller::FetchSucceeded{
+                    MemberViewBuilder("other").add("other").build(script.instant())}));
+                m_script = {script.take(), {}};
+                return std::make_unique<ScriptedSession>(m_script);
+            });
+        reconnect();
+        QVERIFY(bridge().nodes().record("other"));
+        QCOMPARE(recipients(), "");
+        QCOMPARE(countMessages("hello"), 0);
+        QVERIFY(pages().inspector().currentView().objectName() != nodeView);
     }
 };
 

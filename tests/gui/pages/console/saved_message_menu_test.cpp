@@ -1,12 +1,14 @@
 #include "gui/pages/console/saved_message_menu.h"
 
 #include <QComboBox>
+#include <QDialog>
 #include <QDir>
-#include <QInputDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTimer>
 #include <QtTest>
 
@@ -34,7 +36,7 @@ class SavedMessageMenuTest : public QObject {
         auto* menu = composer.findChild<SavedMessageMenu*>();
         Q_EMIT menu->aboutToShow();
         for (QAction* action : menu->actions()) {
-            if (action->text() == text) {
+            if (action->text().section(u'\t', 0, 0) == text) {
                 return action;
             }
         }
@@ -42,9 +44,9 @@ class SavedMessageMenuTest : public QObject {
     }
     static void saveDraft(MessageComposer& composer, const QString& name) {
         QTimer::singleShot(0, &composer, [&composer, name] {
-            auto* dialog = composer.findChild<QInputDialog*>();
-            dialog->setTextValue(name);
-            dialog->accept();
+            auto* field = composer.findChild<QLineEdit*>("messageName");
+            field->setText(name);
+            QTest::keyClick(field, Qt::Key_Return);
         });
         findItem(composer, "Save message…")->trigger();
     }
@@ -89,6 +91,71 @@ private Q_SLOTS:
         QCOMPARE(edited.payload, R"({"Content":"U0VUIGNvbG9yIHJlZA0K"})");
         QVERIFY(unedited.wasSeen && !edited.wasSeen);
         QVERIFY(findItem(later, "flush"));
+    }
+
+    void restoresRecipientsOnlyInTheirCluster_data() {
+        QTest::addColumn<QStringList>("scope");
+        QTest::addColumn<QString>("recipients");
+        QTest::newRow("same profile") << QStringList{"p", "moved", "serf"} << "db-1";
+        QTest::newRow("same address") << QStringList{"", "a", "consul"} << "db-1";
+        QTest::newRow("other profile") << QStringList{"q", "a", "consul"} << "";
+        QTest::newRow("other address") << QStringList{"", "b", "consul"} << "";
+        QTest::newRow("other product") << QStringList{"", "a", "serf"} << "";
+        QTest::newRow("no cluster") << QStringList{"", "", ""} << "";
+    }
+    void restoresRecipientsOnlyInTheirCluster() {
+        QFETCH(QStringList, scope);
+        QFETCH(QString, recipients);
+        MessageComposer first;
+        first.setRecipientScope({"p", "a", "consul"});
+        first.setMessage({.nodes = {"db-1"}, .payload = "flush all"});
+        saveDraft(first, "flush");
+
+        MessageComposer later;
+        later.setNodes({"db-1", "db-2"});
+        later.setRecipientScope({scope[0], scope[1], scope[2]});
+        later.setMessage({.nodes = {"db-2"}, .payload = "draft"});
+        const QSignalSpy sent(&later, &MessageComposer::sendRequested);
+        const auto& field = *later.findChild<QLineEdit*>("recipientText");
+        auto& editor = *later.findChild<QPlainTextEdit*>("payloadText");
+        QAction* item = findItem(later, "flush");
+        QVERIFY2(item->text().contains("Reliable (TCP)") && item->text().contains("flush all"),
+                 qPrintable(item->text()));
+        item->trigger();
+        QCOMPARE(field.accessibleDescription(), recipients);
+        editor.undo();
+        QCOMPARE(editor.toPlainText() + " to " + field.accessibleDescription(), "draft to db-2");
+        editor.redo();
+        QCOMPARE(field.accessibleDescription(), recipients);
+        QVERIFY(sent.isEmpty());
+    }
+
+    void loadsAFileOfVersion070() {
+        store().save({"a", {.payload = "1"}});
+        QFile file(listFiles().first());
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(R"({"name": "a", "delivery": "tcp", "base64": "Mg=="})");
+        file.close();
+        const SavedMessage saved = store().list().messages.value(0);
+        QCOMPARE(saved.message.payload, "2");
+        QVERIFY(saved.recipients.isEmpty());
+    }
+
+    void renamingKeepsASymbolicLink() {
+        const QTemporaryDir folder;
+        const QString target = folder.filePath("shared.json");
+        store().save({"a", {.payload = "1"}, {{RecipientEntry::Kind::Filter, "tag.role:db"}}});
+        const QString link = listFiles().first();
+        QVERIFY(QFile::rename(link, target) && QFile::link(target, link));
+        QVERIFY(!store().rename("a", "").isEmpty());
+        QCOMPARE(listFiles(), QStringList{link});
+        QCOMPARE(store().rename("a", "b"), "");
+        QCOMPARE(listFiles().size(), 1);
+        QCOMPARE(QFileInfo(listFiles().first()).symLinkTarget(), target);
+        const SavedMessage saved = store().list().messages.value(0);
+        QCOMPARE(saved.name, "b");
+        QVERIFY(saved.recipients.value(0) ==
+                (RecipientEntry{RecipientEntry::Kind::Filter, "tag.role:db"}));
     }
 
     void disablesAMessageWhoseDeliveryIsNotOffered() {
