@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/app_protocols/address_tags.h"
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/payload/payload.h"
@@ -22,9 +23,6 @@ namespace {
 using app_protocols::PayloadFormat;
 using RiskKind = events::JoinRisk::Kind;
 using ProgramRows = std::vector<poller::ViewRow>;
-
-/// A smaller number after a colon is more likely a version or a time, as in "redis:7" or "02:30".
-constexpr std::uint16_t kMinServicePort = 80;
 
 /// Maximum size of JoinRisk::fields.
 constexpr std::size_t kMaxRiskFields = 256;
@@ -157,17 +155,6 @@ std::optional<base::Phrase> describeApplicationRisk(const LiveSettings& settings
                                     : products::all().describeJoinRestriction(view.rows);
 }
 
-bool isAddressTag(std::string_view key, std::string_view value) {
-    if (key.find("addr") != std::string_view::npos || value.find("://") != std::string_view::npos) {
-        return true;
-    }
-    const base::HostPort parts = base::splitHostPort(value);
-    if (parts.port) {
-        return base::parsePort(*parts.port).value_or(0) >= kMinServicePort;
-    }
-    return base::IpAddress::parse(parts.host).has_value();
-}
-
 /// Returns the Serf tags in which all `peers` have an address, and which `meta` lacks. Consul and
 /// Nomad have none, because the effects of their tags are known.
 std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::BytesView meta) {
@@ -179,7 +166,7 @@ std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::
         const app_protocols::Tags tags = app_protocols::readTagsAsSerf(peer.identity->meta());
         std::erase_if(common, [&tags](const auto& tag) {
             const auto found = tags.find(tag.first);
-            return found == tags.end() || !isAddressTag(found->first, found->second);
+            return found == tags.end() || !app_protocols::isAddressTag(found->first, found->second);
         });
     }
     const app_protocols::Tags own = app_protocols::readTagsAsSerf(meta);
@@ -314,7 +301,7 @@ std::optional<base::Phrase> describeMetaFormatRisk(const LiveSettings& settings,
 bool isNamedByAddress(const poller::ViewRow& row) {
     const std::string_view name = row.name();
     const base::HostPort parts = base::splitHostPort(name);
-    const bool hasPort = parts.port && base::parsePort(*parts.port).value_or(0) >= kMinServicePort;
+    const bool hasPort = parts.port && app_protocols::isServicePort(*parts.port);
     return hasPort || name.find("://") != std::string_view::npos;
 }
 
