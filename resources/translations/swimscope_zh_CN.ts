@@ -15695,10 +15695,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>完整内容</translation>
         </message>
         <message>
-            <source>Missing</source>
-            <translation>缺失</translation>
-        </message>
-        <message>
             <source>Edit the whole value under Details.</source>
             <translation>请在“详情”中编辑完整的值。</translation>
         </message>
@@ -15707,8 +15703,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>对端使用 %1，而本地节点使用 %2。</translation>
         </message>
         <message>
-            <source>The program may act on these values, for example by connecting to a port.</source>
-            <translation>程序可能会使用这些值，例如连接其中的端口。</translation>
+            <source>Needed if nodes connect to it</source>
+            <translation>若节点会连接此处，则需填写</translation>
+        </message>
+        <message>
+            <source>Optional</source>
+            <translation>可选</translation>
+        </message>
+        <message>
+            <source>Fill in only the fields that the program needs, because it may act on them. It may read the others as zero or empty.</source>
+            <translation>该程序可能会使用这些值，因此请只填写它需要的字段。其余字段可能被当作零值或空值。</translation>
         </message>
     </context>
     <context>

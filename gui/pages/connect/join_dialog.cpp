@@ -110,8 +110,7 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
       m_isNameInUse(std::move(isNameInUse)) {
     auto* form = makeWidget<QWidget>(this, QStringLiteral("joinPlan"));
     form->setMinimumWidth(scaled(kJoinFormWidth));
-    m_mainRisk = makeParagraph(form, QStringLiteral("joinMainRisk"));
-    QVBoxLayout* column = makeColumnLayout(form, {m_mainRisk}, {.spacing = 10});
+    QVBoxLayout* column = makeColumnLayout(form, {}, {.spacing = 10});
     for (const events::JoinRisk& risk : plan.risks) {
         if (needsOverride(risk)) {
             column->addWidget(makeOverride(risk, form));
@@ -137,6 +136,9 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     m_scroll = makeScrollArea(this, QStringLiteral("joinScroll"), form);
     m_scroll->setFixedHeight(0);
     addForm(m_scroll);
+    // Outside the scroll area, so that opening the details never hides the main risk.
+    m_mainRisk = makeParagraph(this, QStringLiteral("joinMainRisk"));
+    addForm(m_mainRisk);
     details->hide();
     connect(m_detailsButton, &QPushButton::toggled, this,
             [this, details](bool isChecked) { showDetails(*details, isChecked); });
@@ -158,13 +160,16 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     // The fields must not move up when an edit removes a risk.
     m_mainRisk->setAlignment(Qt::AlignTop);
     m_mainRisk->setVisible(!m_mainRisk->text().isEmpty());
-    m_mainRisk->setMinimumHeight(std::max(0, m_mainRisk->heightForWidth(form->minimumWidth())));
+    m_mainRisk->setFixedHeight(std::max(0, m_mainRisk->heightForWidth(form->minimumWidth())));
     fitFormToScreen(*this, *m_scroll);
 }
 
 void JoinDialog::prefillMetadata(const base::Bytes& meta) {
-    if (m_meta && meta != m_plan.meta) {
-        m_meta->setBytes(meta);
+    if (!m_meta || meta == m_plan.meta) {
+        return;
+    }
+    m_meta->setBytes(meta);
+    if (!m_comparison || !m_comparison->showsAllChangesTo(m_plan.meta)) {
         m_detailsButton->setChecked(true);
     }
 }
@@ -264,11 +269,13 @@ void JoinDialog::showSelectedPayload() {
 }
 
 /// Shows the risks of a crash without a click, or else the first risk that needs consent but has no
-/// check box.
+/// check box. The note below the metadata fields covers the missing ones, so that risk comes first
+/// only if it is why the dialog asks again.
 void JoinDialog::updateRisks() {
     const events::JoinRiskKinds crashRisks{JoinRiskKind::Crash, JoinRiskKind::MetaFormat,
                                            JoinRiskKind::FieldTypes, JoinRiskKind::AckFormat};
     const JoinConsent edited = edits();
+    const bool isFirstJoin = m_plan.openRisks().contains(JoinRiskKind::UnknownProgram);
     QStringList mainRisks;
     QStringList others;
     for (const events::JoinRisk& risk : m_plan.risks) {
@@ -277,7 +284,8 @@ void JoinDialog::updateRisks() {
             continue;
         }
         QString text = translatePhrase(risk.text);
-        if (m_comparison && risk.kind == JoinRiskKind::MissingFields) {
+        const bool isAboutFields = m_comparison && risk.kind == JoinRiskKind::MissingFields;
+        if (isAboutFields) {
             const std::vector<std::string>& fields = m_comparison->missingFields();
             text =
                 reasonIf(!fields.empty(), translatePhrase(events::describeMissingFields(fields)));
@@ -289,7 +297,9 @@ void JoinDialog::updateRisks() {
         const bool isFirstEffect =
             &risk == std::to_address(std::ranges::find(m_plan.risks, JoinRiskKind::UnknownProgram,
                                                        &events::JoinRisk::kind));
-        const bool isMain = canCrash || isFirstEffect || mainRisks.isEmpty();
+        const bool isCoveredByNote = isAboutFields && isFirstJoin;
+        const bool isLeading = mainRisks.isEmpty() && !isCoveredByNote;
+        const bool isMain = canCrash || isFirstEffect || isLeading;
         if (risk.needsConsent && isMain) {
             mainRisks << firstSentenceOf(text);
         }

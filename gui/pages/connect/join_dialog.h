@@ -33,8 +33,8 @@ public:
     JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
                QWidget* parent, NameLookup isNameInUse = {}, QAction* capture = nullptr);
 
-    /// Enters `meta` as an edit, and opens the details so that all of it is visible. Does nothing
-    /// if the metadata is not editable.
+    /// Enters `meta` as an edit, and opens the details unless the fields show all of it. Does
+    /// nothing if the metadata is not editable.
     void prefillMetadata(const base::Bytes& meta);
     /// Returns the payloads that differ from those of the plan.
     JoinConsent edits() const;

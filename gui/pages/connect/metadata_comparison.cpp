@@ -4,9 +4,12 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QRegularExpressionValidator>
+#include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <utility>
 
+#include "engine/app_protocols/address_tags.h"
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/json_marker.h"
 #include "engine/app_protocols/payload/payload.h"
@@ -31,6 +34,18 @@ QString previewMetadata(base::BytesView meta) {
     return meta.empty()
                ? MetadataComparison::tr("Empty")
                : translatePhrase(app_protocols::previewPayload(meta, kMetadataPreviewChars));
+}
+
+/// Returns the placeholder of a field that the local node lacks. An empty address or port is not
+/// marked as optional, because it can stop a program that connects to every member.
+QString describeNeed(const std::string& key, const std::string& peerValue) {
+    const bool isPort =
+        QString::fromStdString(key).contains(QLatin1String("port"), Qt::CaseInsensitive) &&
+        app_protocols::isServicePort(peerValue);
+    if (isPort || app_protocols::isAddressTag(key, peerValue)) {
+        return MetadataComparison::tr("Needed if nodes connect to it");
+    }
+    return MetadataComparison::tr("Optional");
 }
 
 }  // namespace
@@ -105,13 +120,14 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
         return;
     }
     app_protocols::Tags localFields = app_protocols::readDisplayTags(meta);
+    app_protocols::Tags peerFields = app_protocols::readDisplayTags(m_peerMeta);
     m_missingFields.clear();
     for (const auto& [key, editor] : m_fields) {
         const bool isMissing = !localFields.contains(key);
         if (isMissing) {
             m_missingFields.push_back(key);
         }
-        editor->setPlaceholderText(isMissing ? tr("Missing") : tr("Empty"));
+        editor->setPlaceholderText(isMissing ? describeNeed(key, peerFields[key]) : tr("Empty"));
         if (editor != window()->focusWidget()) {
             editor->setText(TextFormat::escapeForDisplay(localFields[key]));
         }
@@ -123,9 +139,21 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
                      .arg(translatePhrase(peerFormat), translatePhrase(localFormat)),
                  "error");
     } else {
-        showNote(tr("The program may act on these values, for example by connecting to a port."),
+        showNote(tr("Fill in only the fields that the program needs, because it may act on them. "
+                    "It may read the others as zero or empty."),
                  "secondary");
     }
+}
+
+bool MetadataComparison::showsAllChangesTo(base::BytesView initialMeta) const {
+    base::Bytes typed = base::toBytes(initialMeta);
+    for (const auto& [key, editor] : m_fields) {
+        typed = setMetadataField(typed, m_peerMeta, key, editor->text().toStdString());
+    }
+    const std::optional<std::string> fields = app_protocols::toCanonicalJson(typed);
+    const bool isReordered = fields && fields == app_protocols::toCanonicalJson(m_meta) &&
+                             std::ranges::is_permutation(typed, m_meta);
+    return typed == m_meta || isReordered;
 }
 
 void MetadataComparison::showError(const QString& error) {

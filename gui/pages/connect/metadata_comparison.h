@@ -28,6 +28,9 @@ public:
     void showError(const QString& error);
     /// Returns the keys of the peer that the local node lacks.
     const std::vector<std::string>& missingFields() const { return m_missingFields; }
+    /// Returns whether typing the displayed values into `initialMeta` gives the local metadata,
+    /// apart from the order of the fields.
+    bool showsAllChangesTo(base::BytesView initialMeta) const;
 
 Q_SIGNALS:
     void edited(const base::Bytes& meta);

@@ -53,7 +53,7 @@ private Q_SLOTS:
         JoinDialog dialog(plan, "kv", false, nullptr);
         dialog.show();
         const auto readLabels = [&dialog] {
-            QStringList texts;
+            QStringList texts{dialog.findChild<QLabel*>("joinMainRisk")->text()};
             for (const QLabel* label :
                  dialog.findChild<QWidget*>("joinPlan")->findChildren<QLabel*>()) {
                 if (label->isVisible()) {
@@ -90,11 +90,35 @@ private Q_SLOTS:
         JoinDialog dialog(makePlan("\x82\xa2id\x07\xa4role\xa2"
                                    "db"),
                           "kv", false, nullptr);
-        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|Missing"}));
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Optional", "role|db|Optional"}));
         dialog.findChild<QPlainTextEdit*>("joinMetaText")->setPlainText(R"({"role": "monitor"})");
-        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Missing", "role|db|monitor"}));
+        QCOMPARE(readComparison(dialog), (QStringList{"id|7|Optional", "role|db|monitor"}));
         QVERIFY(dialog.findChild<QLabel*>("joinFieldNote")->text().contains("uses msgpack"));
         QVERIFY(dialog.findChild<QLabel*>("joinOtherRisks")->text().contains("Damage"));
+    }
+
+    void marksNoAddressOrPortAsOptional() {
+        const JoinDialog dialog(
+            makePlan("grpcPort=9090 http=10.4.1.2:8080 image=redis:7 transport=tcp weight=100"),
+            "kv", false, nullptr);
+        QCOMPARE(readComparison(dialog),
+                 (QStringList{"grpcPort|9090|Needed if nodes connect to it",
+                              "http|10.4.1.2:8080|Needed if nodes connect to it",
+                              "image|redis:7|Optional", "transport|tcp|Optional",
+                              "weight|100|Optional"}));
+    }
+
+    void leadsWithMissingFieldsOnlyIfTheyAreTheNewRisk() {
+        using Kind = events::JoinRisk::Kind;
+        events::JoinPlan plan = makePlan(R"({"id":1})");
+        plan.risks = {{Kind::MissingFields, base::verbatim("Missing.")},
+                      {Kind::UnknownProgram, base::verbatim("Loses broadcasts.")}};
+        const JoinDialog first(plan, "kv", false, nullptr);
+        QCOMPARE(first.findChild<QLabel*>("joinMainRisk")->text(), "Loses broadcasts.");
+        QVERIFY(first.findChild<QLabel*>("joinFieldNote")->text().contains("zero or empty"));
+        plan.risks.back().needsConsent = false;
+        const JoinDialog again(plan, "kv", false, nullptr);
+        QVERIFY(again.findChild<QLabel*>("joinMainRisk")->text().contains("missing metadata"));
     }
 
     void fieldsTakeTheTypesAndNestingOfThePeer() {
@@ -134,7 +158,7 @@ private Q_SLOTS:
             42));
         plan.meta.clear();
         const JoinDialog dialog(plan, "kv", false, nullptr);
-        QCOMPARE(readComparison(dialog), (QStringList{"ID|3|Missing", "Port|7|Missing"}));
+        QCOMPARE(readComparison(dialog), (QStringList{"ID|3|Optional", "Port|7|Optional"}));
         typeFields(dialog, {"9", ""});
         QCOMPARE(readComparison(dialog), (QStringList{"ID|3|9", "Port|7|Empty"}));
     }
@@ -167,6 +191,21 @@ private Q_SLOTS:
         dialog.findChild<QPushButton*>("joinDetailsButton")->click();
         const QWidget& editor = *dialog.findChild<QWidget*>("joinMetaText");
         QTRY_COMPARE(editor.visibleRegion().boundingRect(), editor.rect());
+        const QWidget& risk = *dialog.findChild<QWidget*>("joinMainRisk");
+        QCOMPARE(risk.visibleRegion().boundingRect(), risk.rect());
+    }
+
+    void prefillOpensTheDetailsOnlyForWhatTheFieldsOmit() {
+        const auto opensDetails = [](std::string_view meta) {
+            JoinDialog dialog(makePlan(R"({"id":1,"rack":"r1"})"), "kv", false, nullptr);
+            dialog.prefillMetadata(base::toBytes(meta));
+            return dialog.findChild<QPushButton*>("joinDetailsButton")->isChecked();
+        };
+        QVERIFY(!opensDetails(R"({"rack":"r9"})"));
+        QVERIFY(!opensDetails(R"({"rack":"r9","id":2})"));
+        QVERIFY(opensDetails(R"({"rack":"r9","leader":true})"));
+        QVERIFY(opensDetails(R"({"id":"2"})"));
+        QVERIFY(opensDetails("rack=r9"));
     }
 
     void updatesTheRiskOfMissingFields() {
@@ -223,7 +262,8 @@ private Q_SLOTS:
         plan.meta = app_protocols::encodeTagMap({{"swimscope", "1"}, {"zone", "b"}});
         plan.peerMeta = app_protocols::encodeTagMap({{"rpc_addr", ":8400"}, {"zone", "a"}});
         const JoinDialog dialog(plan, "log", false, nullptr);
-        QCOMPARE(readComparison(dialog), (QStringList{"rpc_addr|:8400|Missing", "zone|a|b"}));
+        QCOMPARE(readComparison(dialog),
+                 (QStringList{"rpc_addr|:8400|Needed if nodes connect to it", "zone|a|b"}));
         auto& meta = *dialog.findChild<QPlainTextEdit*>("joinMetaText");
         QCOMPARE(meta.toPlainText(), "zone=b\n");
         QVERIFY(dialog.edits() == JoinConsent());
