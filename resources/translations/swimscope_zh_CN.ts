@@ -14823,6 +14823,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>The polls returned no application state. A poll calls Delegate.LocalState with join=false, so it does not show state that a program returns only during a join.</source>
             <translation>轮询未返回应用状态。轮询以 join=false 调用 Delegate.LocalState，因此不会显示程序仅在加入时返回的状态。</translation>
         </message>
+        <message>
+            <source>Cannot save file</source>
+            <translation>无法保存文件</translation>
+        </message>
     </context>
     <context>
         <name>RemotePrompts</name>

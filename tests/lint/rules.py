@@ -152,6 +152,7 @@ COLOR = re.compile(
     r'"[^"\n]*#(?:[0-9a-fA-F]{8}|[0-9a-fA-F]{6}|[0-9a-fA-F]{3,4})\b'
     r"|\bqRgba?\s*\(|\bQColor\s*[({]\s*[^)}\s]|\bQColor\s+\w+\s*[({]\s*(?:\d|\"|u\"|Qt::)")
 
+STOCK_DIALOG = re.compile(r"\bQ(?:MessageBox|InputDialog|ErrorMessage|DialogButtonBox|Wizard)\b")
 CHANGE_EVENT = re.compile(r"\bchangeEvent\b")
 OPENED_BY_ASIO = re.compile(r"\basync_accept\b|\.accept\(|\.open\([^,;]*\b(?:protocol|v4|v6)\(\)")
 CONNECTED_BY_ASIO = re.compile(r"\basync_connect\b")
@@ -368,6 +369,14 @@ def no_change_event_overrides(tree):
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
                             "use onWidgetEvents() of gui/widgets/widget_kit.h")
+
+
+def no_stock_dialogs(tree):
+    """Qt's ready-made dialogs lack the window's headings, margins and primary button."""
+    for source in tree.gui():
+        for line, match in source.matches(STOCK_DIALOG, source.code):
+            yield Violation(source.path, line,
+                            f"use ConfirmDialog or makeButton() instead of {match[0]}")
 
 
 def close_on_exec_sockets(tree):
@@ -613,4 +622,4 @@ RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
          options_in_messages, cli_wordings, security_tests, no_dense_statements, concise_advice,
-         one_file_writer, no_devices_as_test_output]
+         one_file_writer, no_devices_as_test_output, no_stock_dialogs]

@@ -226,6 +226,13 @@ class FileRules(RuleTest):
         self.assertPasses(rules.no_change_event_overrides, "gui/pages/a.cpp",
                           "onWidgetEvents(*this, {QEvent::FontChange}, fit);")
 
+    def test_stock_dialog_is_rejected(self):
+        for text in ["QMessageBox::warning(this, title, error);", "QInputDialog dialog(this);",
+                     "new QDialogButtonBox(this);"]:
+            self.assertViolates(rules.no_stock_dialogs, "gui/pages/a.cpp", text)
+        self.assertPasses(rules.no_stock_dialogs, "gui/pages/a.cpp",
+                          "ConfirmDialog::showError(*this, title, error);")
+
     def test_no_socket_is_opened_by_asio(self):
         for text in ["socket.open(to.protocol());", "socket.open(tcp::v4(), error);",
                      "acceptor.async_accept(then);", "socket.async_connect(to, then);"]:

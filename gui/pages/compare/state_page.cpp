@@ -3,7 +3,6 @@
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSplitter>
@@ -16,6 +15,7 @@
 #include "gui/models/status/session_clock.h"
 #include "gui/models/storage/files.h"
 #include "gui/pages/payload_view.h"
+#include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
@@ -385,7 +385,7 @@ void StatePage::save() {
         return;
     }
     if (const QString error = writeFile(path, bytes); !error.isEmpty()) {
-        QMessageBox::warning(this, tr("Save state"), error);
+        ConfirmDialog::showError(*this, tr("Cannot save file"), error);
     }
 }
 

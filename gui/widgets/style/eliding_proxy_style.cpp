@@ -13,8 +13,10 @@
 #include <QTextDocumentFragment>
 #include <QToolTip>
 #include <algorithm>
+#include <map>
 
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/type_scale.h"
 
 namespace swimscope::gui {
@@ -152,6 +154,28 @@ void ElidingProxyStyle::drawItemText(QPainter* painter, const QRect& rect, int f
     const bool fits = !isLine || metrics.size(flags, text).width() <= rect.width() + kTextSlack;
     const QString elided = fits ? text : elideText(text, painter->font(), rect.width());
     QProxyStyle::drawItemText(painter, rect, flags, palette, enabled, elided, textRole);
+}
+
+int ElidingProxyStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
+                                 QStyleHintReturn* returnData) const {
+    if (hint == SH_DialogButtonBox_ButtonsHaveIcons) {
+        return 0;
+    }
+    return QProxyStyle::styleHint(hint, option, widget, returnData);
+}
+
+QIcon ElidingProxyStyle::standardIcon(StandardPixmap which, const QStyleOption* option,
+                                      const QWidget* widget) const {
+    static const std::map<StandardPixmap, const char*> names{
+        {SP_ArrowBack, "chevron-left"},        {SP_ArrowForward, "chevron-right"},
+        {SP_FileDialogToParent, "chevron-up"}, {SP_FileDialogNewFolder, "plus"},
+        {SP_FileDialogListView, "list"},       {SP_FileDialogDetailedView, "table"},
+        {SP_MessageBoxWarning, "warning"},
+    };
+    if (const auto name = names.find(which); name != names.end()) {
+        return icon(QLatin1String(name->second));
+    }
+    return QProxyStyle::standardIcon(which, option, widget);
 }
 
 bool ElidingProxyStyle::eventFilter(QObject* watched, QEvent* event) {

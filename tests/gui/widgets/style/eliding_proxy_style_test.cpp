@@ -3,11 +3,13 @@
 #include <QAbstractItemDelegate>
 #include <QApplication>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QHeaderView>
 #include <QLabel>
 #include <QPointer>
 #include <QPushButton>
 #include <QTableWidget>
+#include <QToolButton>
 
 #include "gui/widgets/style/style_sheet.h"
 #include "gui/widgets/style/theme.h"
@@ -44,6 +46,29 @@ private Q_SLOTS:
 
     void elidesLabel() { verifyElidedWithTooltip<QLabel>(); }
     void elidesButton() { verifyElidedWithTooltip<QPushButton>(); }
+
+    void fileDialogHasNoStockIconsOnItsButtons() {
+        QFileDialog dialog;
+        dialog.setOption(QFileDialog::DontUseNativeDialog);
+        const auto buttons = dialog.findChildren<QPushButton*>();
+        const auto tools = dialog.findChildren<QToolButton*>();
+        QVERIFY(!buttons.isEmpty() && !tools.isEmpty());
+        for (const QPushButton* button : buttons) {
+            QVERIFY2(button->icon().isNull(), qPrintable(button->text()));
+        }
+        for (const QToolButton* tool : tools) {
+            const QImage image = tool->icon().pixmap(48).toImage();
+            QSet<QRgb> opaqueColors;
+            for (int y = 0; y < image.height(); ++y) {
+                for (int x = 0; x < image.width(); ++x) {
+                    if (qAlpha(image.pixel(x, y)) == 255) {
+                        opaqueColors << image.pixel(x, y);
+                    }
+                }
+            }
+            QVERIFY2(opaqueColors == QSet{theme().text.rgb()}, qPrintable(tool->objectName()));
+        }
+    }
 
     void namesKeepBothEnds() {
         const QString name = QStringLiteral("eu-central-payments-and-orders-0123");
