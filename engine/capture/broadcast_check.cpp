@@ -11,7 +11,7 @@ namespace swimscope::capture {
 namespace {
 
 /// Half of memberlist's default UDPBufferSize, before compression.
-constexpr std::uint64_t kMaxBytesWithRoom = 700;
+constexpr std::uint64_t kMaxUnderfilledBytes = 700;
 /// Time within which a node relays a message, and within which gossip spreads a change of the
 /// membership. It covers four gossip intervals of the WAN preset.
 constexpr base::Duration kSettleTime = std::chrono::seconds(2);
@@ -19,7 +19,7 @@ constexpr base::Duration kSettleTime = std::chrono::seconds(2);
 constexpr base::Duration kMinRoundInterval = std::chrono::milliseconds(50);
 constexpr base::Duration kMaxRoundInterval = std::chrono::milliseconds(700);
 
-bool isProbeWithRoom(const Packet& packet) {
+bool isUnderfilledProbe(const Packet& packet) {
     bool isProbe = false;
     std::uint64_t size = 0;
     for (const Part& part : packet.parts) {
@@ -32,7 +32,7 @@ bool isProbeWithRoom(const Packet& packet) {
             }
         }
     }
-    return isProbe && size <= kMaxBytesWithRoom;
+    return isProbe && size <= kMaxUnderfilledBytes;
 }
 
 /// A gossip round goes to several random nodes. A direct message that is retried or sent
@@ -97,11 +97,11 @@ void BroadcastCheck::addPacket(const CapturedCluster& cluster, const Packet& pac
     if (const Node* recipient = addNode(cluster.findName(packet.to))) {
         sender->peers.insert(recipient);
     }
-    if (isProbeWithRoom(packet)) {
-        if (packet.time > sender->lastRoomAt + kCopyWindow) {
-            sender->firstRoomAt = packet.time;
+    if (isUnderfilledProbe(packet)) {
+        if (packet.time > sender->lastUnderfilledAt + kCopyWindow) {
+            sender->firstUnderfilledAt = packet.time;
         }
-        sender->lastRoomAt = std::max(sender->lastRoomAt, packet.time);
+        sender->lastUnderfilledAt = std::max(sender->lastUnderfilledAt, packet.time);
     }
 }
 
@@ -118,7 +118,7 @@ void BroadcastCheck::readMembership(const Packet& packet, const Part& part) {
         const auto alive = wire::decodeAlive(part.messageBody(), scratch);
         Node* const node = alive ? addNode(alive->node) : nullptr;
         // An established node also sends this message for new metadata and for a refutation.
-        if (node != nullptr && node->firstRoomAt > packet.time - kSettleTime) {
+        if (node != nullptr && node->firstUnderfilledAt > packet.time - kSettleTime) {
             node->changedAt = packet.time;
         }
     }

@@ -19,12 +19,14 @@ namespace swimscope::capture {
 /// Determines whether each UDP message of a capture was sent to every node. It must never report a
 /// loss that did not happen, so it omits a message of which the capture can lack a copy.
 ///
-/// memberlist fills each ping and ack with queued broadcasts. A *probe with room* is such a packet
-/// that is at most half full, and shows that the sender has no other broadcast queued. A node is
-/// *steady* for a message if it sent such probes from before the first copy until after the last.
+/// memberlist fills each ping and ack with queued broadcasts. An *underfilled probe* is such a
+/// packet that is at most half full, and shows that the sender has no other broadcast queued. A
+/// node is *steady* for a message if it sent such probes from before the first copy until after the
+/// last.
 ///
 /// A message is checked only if:
-///  - the capture has packets between all pairs of nodes. One from another host lacks some pairs.
+///  - the capture has packets between all pairs of nodes. A capture on one of several hosts
+///    does not.
 ///  - no packet was dropped or unreadable while it spread.
 ///  - its senders are steady. Otherwise copies can precede the capture or still be queued.
 ///
@@ -40,9 +42,9 @@ namespace swimscope::capture {
 /// Memory is bounded. Performs no I/O and is not thread-safe.
 class BroadcastCheck {
 public:
-    /// Notes the activity of the nodes. Add every UDP packet.
+    /// Records the activity of the nodes. Call it for every UDP packet.
     void addPacket(const CapturedCluster& cluster, const Packet& packet);
-    /// Notes that packets can be missing up to now.
+    /// Records that the capture may lack packets up to the latest one.
     void addGap() { m_gapAt = m_latest; }
     /// Continues the counts with another capture.
     void restart();
@@ -55,15 +57,15 @@ public:
 
 private:
     struct Node {
-        /// The current series of probes with room, in which no pause exceeds kCopyWindow.
-        base::WallTime firstRoomAt = base::WallTime::max();
-        base::WallTime lastRoomAt{};
+        /// The current series of underfilled probes, in which no pause exceeds kCopyWindow.
+        base::WallTime firstUnderfilledAt = base::WallTime::max();
+        base::WallTime lastUnderfilledAt{};
         /// When gossip last showed that the node has joined, left or died.
         base::WallTime changedAt{};
         std::set<const Node*> peers{};
 
         bool isSteady(base::WallTime first, base::WallTime last) const {
-            return firstRoomAt < first && lastRoomAt > last;
+            return firstUnderfilledAt < first && lastUnderfilledAt > last;
         }
         /// Includes a change shortly before `time`, which not all nodes have received yet.
         bool hasChangedSince(base::WallTime time) const;

@@ -6,20 +6,20 @@
 
 namespace swimscope::platform {
 
-/// An address of this host, and the subnet that its interface leads to.
+/// An address of this host, and the subnet of its interface.
 struct LocalNetwork {
     enum class Kind : std::uint8_t {
         /// The subnet can contain other hosts.
         Other,
         /// A bridge whose ports are all veth devices, such as docker0.
         ContainerBridge,
-        /// One end of a veth pair. The other end can be a container, or the bridge of a host in
-        /// whose container this process runs.
+        /// One end of a veth pair. Either the other end is in a container, or this process runs in
+        /// a container and the other end is on its host.
         Veth,
     };
 
     RawAddress address;
-    /// As long as `address`.
+    /// Has the same length as `address`.
     RawAddress netmask;
     Kind kind = Kind::Other;
 };

@@ -23,10 +23,11 @@ namespace swimscope::session {
 ///  - A packet from or to the session comes from the session's tap, and any other from PeerTraffic,
 ///    so each packet appears once. Paths continue while the packet queue is disabled.
 ///  - Polls supply the names, the states and the product. No packet reaches the diagnosis.
-///  - A packet of a pipe counts only if a listed node is one of its ends, because other clusters
-///    can use the same port.
-///  - The poller is no node. In Join mode it passes its copies to the local node, so they count for
-///    that node. Otherwise they are not part of a path.
+///  - A packet that is read from a pipe is ignored unless its source or destination is a listed
+///    node, because other clusters can use the same port.
+///  - The poller is not a member, so a message that it receives is not part of a path. In Join
+///  mode,
+///    it forwards the message to the local node, which then counts as the recipient.
 ///
 /// Use only on the engine thread.
 class PeerCapture {
@@ -41,9 +42,10 @@ public:
           m_outbox(outbox) {}
     PeerCapture(const PeerCapture&) = delete;
 
-    /// Follows SessionContext::peerTraffic, if that is set.
+    /// Starts to read SessionContext::peerTraffic, if that is set.
     void startFromContext();
-    /// Starts tcpdump for the listed nodes. Its later failure is reported only in the state.
+    /// Starts tcpdump for the listed nodes. If tcpdump fails later, events::CaptureState has the
+    /// error.
     base::Status start();
     /// Ends the capture that start() has begun, if there is one. Does not wait for tcpdump.
     base::Status stop(base::Instant now);
@@ -65,7 +67,7 @@ private:
 
     /// What is known about the current or the last capture.
     struct Facts {
-        /// The addresses that the filter admits. Empty for a pipe and the demo.
+        /// The addresses in tcpdump's filter. Empty for a pipe and the demo.
         std::set<base::Endpoint> filter{};
         capture::CommonHosts commonHosts{};
         bool hasPeerPackets = false;

@@ -37,7 +37,7 @@ public:
     void setCapabilities(const events::Capabilities& capabilities);
     /// Shows the kinds of rows that are shown by default.
     void resetGroups();
-    /// Without its rows, the pane is only as high as the composer.
+    /// Shows or hides the list. While it is hidden, the pane is only as high as the composer.
     void setRowsVisible(bool isVisible);
 
     /// Sets the nodes to which a message can be sent.
@@ -48,13 +48,13 @@ public:
     /// See MessageComposer::setLocks().
     void setSendLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     void setSendContext(const events::SendContext& context);
-    /// Sets the action that is offered until the first message, and in the inspector.
+    /// Sets the action that starts a capture. The pane offers it until the first message arrives.
     void setCaptureAction(QAction& action);
-    /// Sets the filters so that they list the messages with `reach`, which must be a miss.
+    /// Filters the list to the messages with `reach`, which must not be NoKnownMiss.
     void showMessages(events::MessageReach reach);
 
     ExportTable exportRows(RowScope which) const override;
-    /// Unlike an export, has the payload of a message in the notation.
+    /// Unlike an export, the text contains the payload of a message in the payload notation.
     QString selectedText() const override;
     RowContext rowContext() const override;
 
