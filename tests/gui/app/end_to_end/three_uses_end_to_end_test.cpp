@@ -18,6 +18,7 @@
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/lab/lab_window.h"
 #include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/recipient_field.h"
 #include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/widgets/style/theme.h"
@@ -88,6 +89,13 @@ class ThreeUsesEndToEndTest : public QObject {
     }
     QString recipients() const {
         return m_app->find<QWidget>("recipientText").accessibleDescription();
+    }
+    void sendToFilter(const char* filter, const char* payload) {
+        m_app->find<RecipientField>("recipientField")
+            .setEntries({{RecipientField::Entry::Kind::Filter, filter}});
+        m_app->find<QPlainTextEdit>("payloadText").setPlainText(payload);
+        click("sendButton");
+        m_app->advance();
     }
     void chooseSavedMessageItem(const char* text) {
         auto& menu = m_app->find<QMenu>("savedMessageMenu");
@@ -280,6 +288,31 @@ private Q_SLOTS:
         reconnect();
         QCOMPARE(countMessages("hello"), 1);
         QCOMPARE(recipients(), "db-1");
+    }
+
+    void filtersAndSendsByATagAsTheTableShowsIt() {
+        FilterBar& filter = *m_app->find<QWidget>("nodesView").findChild<FilterBar*>();
+        filter.setText("zone=a");
+        QTRY_COMPARE(bridge().nodes().rowCount(), 2);
+        filter.setText({});
+        QTRY_COMPARE(bridge().nodes().rowCount(), 5);
+
+        sendToFilter("zone=a", "reload");
+        QCOMPARE(listMessages(bridge().console(), ConsoleRow::Note).last(), "Sent to 2 of 2");
+    }
+
+    void keepsADeadNodeOnTopUntilItsIncidentIsAcknowledged() {
+        m_app->cluster.kill("web-2");
+        m_app->advance(std::chrono::minutes(7));
+        QCOMPARE(bridge().nodes().findRow("web-2"), 0);
+
+        sendToFilter("name~web-2", "drain");
+        QVERIFY(listMessages(bridge().console(), ConsoleRow::Note).last().contains("is dead"));
+
+        // No member list has the node any longer, so the acknowledgment removes its row.
+        click("headlineAcknowledge");
+        m_app->advance();
+        QCOMPARE(bridge().nodes().findRow("web-2"), -1);
     }
 
     void clearsRecipientsAndMessagesForANewClusterAtTheSameAddress() {

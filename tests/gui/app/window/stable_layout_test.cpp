@@ -157,6 +157,18 @@ private Q_SLOTS:
         QCOMPARE(options.text(), "Options");
     }
 
+    void nothingMovesWhenANodeJoins() {
+        WindowFixture app;
+        app.window->resize(1280, 720);
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        const auto& console = app.find<QWidget>("messageTable");
+        const QRect place = findArea(console);
+        QVERIFY(app.cluster.apply(swimscope::sim::AddHost{"payment-service-04"}));
+        app.advance();
+        QCOMPARE(app.aliveCount(), kDemoMembers + 1);
+        QCOMPARE(findArea(console), place);
+    }
+
     void aDraggedSplitterStaysInPlaceAcrossARestart() {
         WindowFixture app;
         app.window->resize(1280, 720);
