@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <algorithm>
+#include <numeric>
 
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
@@ -87,6 +88,10 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     auto* body = makeWidget<QWidget>(nullptr, QStringLiteral("overviewBody"));
     QLabel* title = makeLabel(body, QStringLiteral("overviewTitle"), FontRole::Title);
     title->setText(accessibleName());
+    m_advice = new ListSection(body, QStringLiteral("overviewAction"), tr("Recommended action"));
+    m_evidence = makeButton(body, QStringLiteral("overviewEvidence"), "link");
+    m_evidence->setText(tr("Show evidence"));
+    connect(m_evidence, &QPushButton::clicked, this, [this] { requestFinding(findHeadlineRow()); });
     m_summary = makeParagraph(body, QStringLiteral("overviewSummary"), FontRole::Body, "secondary");
     QVBoxLayout* incidents = makeColumnLayout(nullptr);
     for (int row = 0; row < kMaxOverviewIncidents; ++row) {
@@ -115,6 +120,8 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     makeColumnLayout(body,
                      {title,
                       m_summary,
+                      m_advice,
+                      {m_evidence, 0, Qt::AlignLeft},
                       incidents,
                       {m_more, 0, Qt::AlignLeft},
                       address,
@@ -148,7 +155,8 @@ QWidget* OverviewView::addIncidentRow(QWidget* body) {
         new WrappingLabel(widget, QStringLiteral("overviewAdvice%1").arg(index), FontRole::Body),
         makeButton(widget, QStringLiteral("overviewDetails%1").arg(index), "link")};
     row.details->setText(tr("Show evidence"));
-    connect(row.details, &QPushButton::clicked, this, [this, index] { requestFinding(index); });
+    connect(row.details, &QPushButton::clicked, this,
+            [this, index] { requestFinding(listOtherRows().value(index, -1)); });
     QLayout* text = makeColumnLayout(
         nullptr, {row.title, row.advice, {row.details, 0, Qt::AlignLeft}}, {.spacing = 6});
     makeRowLayout(widget, {{row.glyph, 0, Qt::AlignTop}, {text, 1}},
@@ -157,8 +165,24 @@ QWidget* OverviewView::addIncidentRow(QWidget* body) {
     return widget;
 }
 
+int OverviewView::findHeadlineRow() const {
+    for (int row = 0; row < m_findings.activeCount(); ++row) {
+        if (m_findings.incidentAt(row).id == m_findings.status()->headline.incident) {
+            return row;
+        }
+    }
+    return -1;
+}
+
+QList<int> OverviewView::listOtherRows() const {
+    QList<int> rows(m_findings.activeCount());
+    std::iota(rows.begin(), rows.end(), 0);
+    rows.removeOne(findHeadlineRow());
+    return rows;
+}
+
 void OverviewView::requestFinding(int row) {
-    if (row < m_findings.activeCount()) {
+    if (row >= 0) {
         Q_EMIT findingRequested(
             TextFormat::escapeName(m_findings.incidentAt(row).lead->finding.id));
     }
@@ -168,7 +192,9 @@ void OverviewView::refresh() {
     if (!isVisible()) {
         return;
     }
+    showHeadlineAdvice();
     m_summary->setText(summarize());
+    m_summary->setVisible(!m_summary->text().isEmpty());
     showIncidents();
     showJoinAddress();
     showChecks();
@@ -181,8 +207,9 @@ QString OverviewView::summarize() const {
     if (m_findings.headline().hasEnded()) {
         return tr("Last known state");
     }
-    if (const int count = m_findings.activeCount(); count > 0) {
-        return count == 1 ? tr("1 active incident") : tr("%1 active incidents").arg(count);
+    // The headline already counts the incidents.
+    if (m_findings.activeCount() > 0) {
+        return {};
     }
     const diagnosis::ClusterStatus* status = m_findings.status().get();
     if (status == nullptr || (status->members.empty() && !status->headline.isHealthy())) {
@@ -194,21 +221,32 @@ QString OverviewView::summarize() const {
     return tr("No active incidents");
 }
 
+void OverviewView::showHeadlineAdvice() {
+    const int row = findHeadlineRow();
+    QString advice;
+    if (row >= 0) {
+        advice = translatePhrase(m_findings.domain().shorten(m_findings.incidentAt(row).advice));
+    }
+    m_advice->setLines({advice});
+    m_evidence->setVisible(row >= 0);
+}
+
 void OverviewView::showIncidents() {
-    const int count = m_findings.activeCount();
+    const QList<int> rows = listOtherRows();
+    const int count = static_cast<int>(rows.size());
     for (int i = 0; i < kMaxOverviewIncidents; ++i) {
         const IncidentRow& row = m_incidents.at(i);
         row.widget->setVisible(i < count);
         if (i >= count) {
             continue;
         }
-        const recording::RecordedIncident& incident = m_findings.incidentAt(i);
+        const recording::RecordedIncident& incident = m_findings.incidentAt(rows[i]);
         const diagnosis::Finding& lead = incident.lead->finding;
         row.glyph->setGlyph(severityGlyph(incident.severity));
         row.glyph->setAccessibleName(FindingsModel::severityLabel(incident.severity));
         row.title->setText(translateCapitalized(m_findings.domain().shorten(incident.heading)));
         row.advice->setText(lead.isAcknowledged
-                                ? m_findings.formatState(i, *incident.lead)
+                                ? m_findings.formatState(rows[i], *incident.lead)
                                 : translatePhrase(m_findings.domain().shorten(incident.advice)));
         row.advice->setVisible(!row.advice->text().isEmpty());
         row.details->setAccessibleDescription(row.title->text());

@@ -17,8 +17,8 @@ class ListSection;
 class SessionStatus;
 class WrappingLabel;
 
-/// The inspector's content while nothing is selected: the active incidents with their advice, the
-/// join address, the servers and the checks.
+/// The inspector's content while nothing is selected: the advice for the incident in the headline,
+/// the other active incidents, the join address, the servers and the checks.
 class OverviewView final : public InspectorView {
     Q_OBJECT
 
@@ -46,10 +46,16 @@ private:
     };
 
     QWidget* addIncidentRow(QWidget* body);
+    /// Returns the model's row of the incident that the headline names, or -1.
+    int findHeadlineRow() const;
+    /// Returns the model's rows of all other active incidents.
+    QList<int> listOtherRows() const;
+    /// Does nothing for -1.
     void requestFinding(int row);
     /// Does nothing while the view is hidden.
     void refresh();
     QString summarize() const;
+    void showHeadlineAdvice();
     void showIncidents();
     void showJoinAddress();
     void showChecks();
@@ -59,6 +65,8 @@ private:
     const FindingsModel& m_findings;
     const SessionStatus& m_session;
     QLabel* m_summary;
+    ListSection* m_advice;
+    QPushButton* m_evidence;
     QList<IncidentRow> m_incidents;
     QPushButton* m_more;
     ListSection* m_address;

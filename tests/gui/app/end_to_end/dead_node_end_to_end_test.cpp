@@ -1,4 +1,6 @@
 #include <QAbstractButton>
+#include <QLabel>
+#include <QLineEdit>
 #include <QPlainTextEdit>
 
 #include "gui/pages/console/recipient_field.h"
@@ -12,6 +14,44 @@ class DeadNodeEndToEndTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void theOverviewDoesNotRepeatTheHeadline() {
+        WindowFixture app;
+        QCOMPARE(app.joinDemo(), kDemoMembers);
+        const auto readOverview = [&app] {
+            QString text;
+            for (const QLabel* label : app.find<QWidget>("overviewView").findChildren<QLabel*>()) {
+                text += label->isVisible() ? label->text() + u'\n' : QString();
+            }
+            return text;
+        };
+        app.cluster.kill("web-2");
+        app.advance(std::chrono::minutes(7));
+        QVERIFY(app.bridge->findings().headline().text().startsWith("Node down: web-2"));
+        QVERIFY2(readOverview().contains("Restart web-2"), qPrintable(readOverview()));
+        QCOMPARE(readOverview().count("Node down"), 0);
+
+        app.cluster.kill("api-1");
+        app.advance(std::chrono::minutes(1));
+        QCOMPARE(app.bridge->findings().activeCount(), 2);
+        QVERIFY2(readOverview().contains("Check api-1"), qPrintable(readOverview()));
+        QCOMPARE(readOverview().count("Node down: web-2"), 1);
+        QCOMPARE(readOverview().count(" down"), 1);
+    }
+
+    void aFailedSerfAgentSinksOnceItIsAcknowledged() {
+        WindowFixture app;
+        app.cluster.reset({.isSerf = true});
+        app.find<QLineEdit>("welcomeSeed").setText(QString::fromStdString(app.cluster.seed()));
+        app.find<QAbstractButton>("welcomeObserve").click();
+        app.advance();
+        app.cluster.kill("db-1");
+        app.advance(std::chrono::minutes(7));
+        QCOMPARE(app.bridge->nodes().findRow("db-1"), 0);
+        app.find<QAbstractButton>("headlineAcknowledge").click();
+        app.advance();
+        QCOMPARE(app.bridge->nodes().findRow("db-1"), 4);
+    }
+
     void aReapedNodeStaysOnTopAndFailsASend() {
         WindowFixture app;
         QCOMPARE(app.joinDemo(), kDemoMembers);
