@@ -17,7 +17,7 @@ constexpr base::Duration kMaxFittedLength = std::chrono::hours(24);
 
 recording::TimeRange HistoryModel::range() const {
     const recording::TimeRange extent = m_info.extent.value_or(recording::TimeRange{});
-    const base::WallTime end = m_rangeEnd.value_or(extent.until);
+    const base::WallTime end = m_rangeEnd.value_or(m_followedEnd);
     const base::WallTime earliest = std::min(extent.from, end - kMinFittedLength);
     if (m_rangeLength.count() > 0) {
         return {std::max(end - m_rangeLength, earliest), end};
@@ -52,9 +52,13 @@ void HistoryModel::seek(base::WallTime time) {
 }
 
 void HistoryModel::goLive() {
-    if (m_rangeEnd) {
-        m_rangeEnd.reset();
+    const bool isZoomed = m_rangeEnd.has_value();
+    const base::WallTime previousEnd = m_followedEnd;
+    moveRangeEnd(base::WallTime::max());
+    if (isZoomed) {
         m_rangeLength = m_presetLength;
+    }
+    if (isZoomed || m_followedEnd != previousEnd) {
         Q_EMIT selectionChanged();
     }
     if (m_source == Source::File && isAvailable()) {
@@ -82,14 +86,20 @@ bool HistoryModel::revealCursor() {
     if (!m_cursor || range().contains(*m_cursor)) {
         return false;
     }
-    const base::WallTime end = *m_cursor + range().length() / 2;
-    m_rangeEnd = end < m_info.extent->until ? std::optional(end) : std::nullopt;
+    // A fitted range grows. Centering it would cut off the end of the recording.
+    const bool isFitted = m_rangeLength.count() == 0 && *m_cursor > range().until && !m_rangeEnd;
+    moveRangeEnd(isFitted ? base::WallTime::max() : *m_cursor + range().length() / 2);
     return true;
+}
+
+void HistoryModel::moveRangeEnd(base::WallTime end) {
+    m_followedEnd = m_info.extent.value_or(recording::TimeRange{}).until;
+    m_rangeEnd = end < m_followedEnd ? std::optional(end) : std::nullopt;
 }
 
 void HistoryModel::setRangeLength(base::Duration length) {
     m_rangeLength = m_presetLength = length;
-    m_rangeEnd.reset();
+    moveRangeEnd(base::WallTime::max());
     revealCursor();
     Q_EMIT selectionChanged();
 }
@@ -108,8 +118,7 @@ void HistoryModel::setRange(recording::TimeRange range) {
         return;
     }
     m_rangeLength = std::max(range.length(), kMinRangeLength);
-    const base::WallTime end = std::max(range.until, m_info.extent->from + m_rangeLength);
-    m_rangeEnd = end < m_info.extent->until ? std::optional(end) : std::nullopt;
+    moveRangeEnd(std::max(range.until, m_info.extent->from + m_rangeLength));
     Q_EMIT selectionChanged();
 }
 
@@ -130,6 +139,9 @@ void HistoryModel::setInfo(recording::RecordingInfo info, SummaryRef outline) {
     m_info = std::move(info);
     m_outline = std::move(outline);
     m_gaps = findGaps(m_outline->observed);
+    const base::WallTime end = m_info.extent.value_or(recording::TimeRange{}).until;
+    const bool isReplayingSession = m_cursor && m_source != Source::File;
+    m_followedEnd = isReplayingSession ? std::min(m_followedEnd, end) : end;
     if (!isAvailable() || (m_source == Source::File && !m_cursor)) {
         goLive();
     }

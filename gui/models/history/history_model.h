@@ -33,6 +33,7 @@ public:
     /// always has a cursor.
     std::optional<base::WallTime> cursor() const { return m_cursor; }
     /// Returns the visible time range. It follows the end of the recording until the user moves it.
+    /// During the replay of a session, it advances only when the cursor passes its end.
     recording::TimeRange range() const;
     bool isFollowingEnd() const { return !m_rangeEnd; }
     /// Returns the period that the lists show. It is range(), but unbounded where that range
@@ -83,6 +84,8 @@ Q_SIGNALS:
 private:
     /// Centers the range on the cursor if the cursor is outside it. Returns true if it moved.
     bool revealCursor();
+    /// Ends the range at `end`, or makes it follow the recording if `end` is not before its end.
+    void moveRangeEnd(base::WallTime end);
 
     Source m_source = Source::RunningSession;
     recording::RecordingInfo m_info;
@@ -95,6 +98,8 @@ private:
     base::Duration m_presetLength{};
     /// Unset while the range follows the end of the recording.
     std::optional<base::WallTime> m_rangeEnd;
+    /// The end of the range if m_rangeEnd is unset. New data does not move it during a replay.
+    base::WallTime m_followedEnd{};
     std::optional<NodeName> m_focusedNode;
     std::vector<recording::RttRollup> m_focusedNodeRtt;
 };

@@ -51,6 +51,35 @@ private Q_SLOTS:
         QVERIFY(history.range() == recordedRange(4700, 5000));
     }
 
+    void keepsRangeDuringReplay_data() {
+        QTest::addColumn<int>("seconds");
+        QTest::addColumn<int>("start");
+        QTest::newRow("fit") << 0 << 0;
+        QTest::newRow("5 min") << 300 << 300;
+    }
+
+    void keepsRangeDuringReplay() {
+        QFETCH(int, seconds);
+        QFETCH(int, start);
+        HistoryModel history;
+        loadOutline(history, {recordedRange(0, 600)});
+        history.setRangeLength(std::chrono::seconds(seconds));
+        history.seek(recordedAt(400));
+        loadOutline(history, {recordedRange(0, 2000)});
+        history.seek(recordedAt(450));
+        QVERIFY(history.range() == recordedRange(start, 600));
+
+        const QSignalSpy moved(&history, &HistoryModel::selectionChanged);
+        history.seek(recordedAt(1900));
+        QVERIFY(history.range().contains(recordedAt(1900)));
+        QCOMPARE(moved.count(), 1);
+        loadOutline(history, {recordedRange(0, 3000)});
+        QVERIFY(history.range().until == recordedAt(2000));
+        history.goLive();
+        QVERIFY(history.range().until == recordedAt(3000));
+        QCOMPARE(moved.count(), 2);
+    }
+
     void fitCoversADayOfObservedTime() {
         HistoryModel history;
         loadOutline(history, {recordedRange(0, 86'400), recordedRange(300'000, 300'600)});
