@@ -244,7 +244,8 @@ void Playback::chooseFocus() {
     };
     addPackets([this](const Packet& packet) { return packet.id == m_selection.packet; });
     const std::optional<ExerciseResult> result = m_run->exerciseResult();
-    if (!m_isNarrated && result && !result->isSolved) {
+    const bool showsWrongAnswer = !m_isNarrated && result && !result->isSolved;
+    if (showsWrongAnswer) {
         // A lost packet is what a wrong answer has led to, so no other label may cover it.
         addPackets(
             [this](const Packet& packet) { return packet.lostAt && *packet.lostAt <= m_scene.at; });
@@ -257,6 +258,13 @@ void Playback::chooseFocus() {
         // Other labels would distract from the caption.
         addPackets([moment](const Packet& packet) {
             return std::ranges::count(moment->packets, packet.id) > 0;
+        });
+        return;
+    }
+    // An unrelated packet would look like the consequence of the wrong answer.
+    if (showsWrongAnswer && !m_isPlaying) {
+        addPackets([this](const Packet& packet) {
+            return m_selection.node != kNoHost && concernsNode(packet, m_selection.node);
         });
         return;
     }

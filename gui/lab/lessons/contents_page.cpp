@@ -78,6 +78,8 @@ void ContentsPage::addCard(const QString& title) {
     card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     QLabel* heading = makeLabel(card, QStringLiteral("contentsPartTitle"), FontRole::Title);
     heading->setText(title);
+    // A Chinese title is taller than a Latin one, which would shift the rows of its card.
+    setScaledHeight(*heading, 26);
     makeColumnLayout(card, {heading, Spacing{4}}, {.margins = {16, 16, 16, 16}, .spacing = 6})
         ->setAlignment(Qt::AlignTop);
     m_cards << card;

@@ -171,6 +171,10 @@ void LessonBar::showChoices() {
             m_choices[i]->setText(QString::fromStdString(m_prompt.choices[i])
                                       .replace(QLatin1Char('&'), QLatin1String("&&")));
         }
+        if (!isUsed && window()->focusWidget() == m_choices[i]) {
+            // Hiding the button would pass the focus to "Play solution".
+            m_caption->setFocus();
+        }
         m_choices[i]->setVisible(isUsed);
     }
     m_choiceArea->setVisible(!m_prompt.choices.empty());

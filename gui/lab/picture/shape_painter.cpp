@@ -136,7 +136,8 @@ QColor toQt(lab::Color color) {
         case lab::Color::SecondaryText:
             return theme().text2;
         case lab::Color::Accent:
-            return theme().accent;
+            // The accent itself is too dark for text in the dark theme.
+            return theme().link;
         case lab::Color::Focus:
             return theme().focus;
         case lab::Color::Error:

@@ -10,6 +10,7 @@
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/play/action_text.h"
 #include "engine/lab/play/player.h"
+#include "engine/lab/scene/packet_decoder.h"
 #include "engine/sim/script/fault_text.h"
 #include "tests/engine/lab/lab_support.h"
 
@@ -253,6 +254,13 @@ TEST_P(CourseLesson, PlayerRejectsAWrongChoiceAndThenPlaysTheSolution) {
         EXPECT_EQ(prompt.detail, offer.explanation.at(""));
         EXPECT_TRUE(prompt.canRetry);
         EXPECT_FALSE(player.isComplete());
+        const Scene& scene = player.playback().scene();
+        for (const auto id : scene.focus) {
+            const Packet& packet = *scene.findPacket(id);
+            const HostId node = player.playback().selection().node;
+            const bool isRelated = node != kNoHost && concernsNode(packet, node);
+            EXPECT_TRUE(packet.lostAt || isRelated) << "choice " << i;
+        }
         player.playSolution();
         playUntilPaused(player);
         EXPECT_TRUE(player.isComplete());

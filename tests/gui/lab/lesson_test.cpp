@@ -156,6 +156,14 @@ private Q_SLOTS:
         QVERIFY(m_lab->find<QLabel>("lessonExplanation").text().contains(">NotifyMsg</span>"));
     }
 
+    void choiceDoesNotPassTheFocusToTheSolution() {
+        QCOMPARE(m_lab->window.openLesson(2), QString());
+        m_lab->workspace().player().showExercise();
+        m_lab->find<QPushButton>("lessonChoice0").setFocus();
+        m_lab->click("lessonChoice0");
+        QCOMPARE(m_lab->window.focusWidget()->objectName(), "lessonCaption");
+    }
+
     void projectorModeHasAnExitButton() {
         m_lab->window.setProjectorMode(true);
         QVERIFY(m_lab->find<QPushButton>("labExitProjector").isVisible());
