@@ -12977,6 +12977,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>most nodes: %1</source>
             <translation>多数节点：%1</translation>
         </message>
+    <message>
+            <source>Name</source>
+            <translation>名称</translation>
+        </message>
 </context>
 <context>
     <name>NodeStatusText</name>

@@ -2,12 +2,11 @@
 
 #include "engine/diagnosis/findings/node_label.h"
 #include "engine/diagnosis/status/cluster_status.h"
-#include "gui/models/common/shared_domain.h"
 
 namespace swimscope::gui {
 
-QString labelNode(const NodeName& name, const base::Endpoint& address) {
-    return NodeName(diagnosis::labelNode(name.wireBytes(), address)).escaped();
+QString labelNode(const NodeName& name, const base::Endpoint& address, const SharedDomain& domain) {
+    return domain.shorten(NodeName(diagnosis::labelNode(name.wireBytes(), address)));
 }
 
 QString labelNode(const NodeName& name, const diagnosis::ClusterStatus* status) {
@@ -15,8 +14,11 @@ QString labelNode(const NodeName& name, const diagnosis::ClusterStatus* status) 
     if (member == nullptr) {
         return name.escaped();
     }
-    return SharedDomain(status).shorten(
-        NodeName(diagnosis::labelNode(name.wireBytes(), member->address())));
+    return labelNode(name, member->address(), SharedDomain(status));
+}
+
+bool isLabeledByAddress(const NodeName& name, const base::Endpoint& address) {
+    return diagnosis::labelNode(name.wireBytes(), address) != name.wireBytes();
 }
 
 }  // namespace swimscope::gui

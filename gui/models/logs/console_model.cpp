@@ -52,6 +52,11 @@ QString describeConsoleCell(const ConsoleRow& row, int column) {
     return lines.join(u'\n');
 }
 
+base::Endpoint findAddress(const diagnosis::ClusterStatus* status, const std::string& node) {
+    const diagnosis::MemberStatus* member = status ? status->find(node) : nullptr;
+    return member ? member->address() : base::Endpoint();
+}
+
 events::MessageRef limitPayload(const events::MessageRef& message) {
     if (message->payload->size() <= ConsoleModel::kMaxPayloadBytes) {
         return message;
@@ -101,8 +106,7 @@ events::MessageRef ConsoleModel::message(int row) const {
 }
 
 QString ConsoleModel::nodeLabel(const std::string& node) const {
-    const diagnosis::MemberStatus* member = m_status ? m_status->find(node) : nullptr;
-    return labelNode(NodeName(node), member ? member->address() : base::Endpoint());
+    return labelNode(NodeName(node), findAddress(m_status.get(), node));
 }
 
 QString ConsoleModel::describeDetail(const ConsoleRow& row) const {
@@ -131,13 +135,11 @@ QString ConsoleModel::describeSubject(const ConsoleRow& row) const {
     if (row.entry() && isNamedInTitle(*row.entry())) {
         return tr("Finding");
     }
-    if (QString shortName = m_domain.shorten(nodes.first()); shortName != nodes.first().escaped()) {
-        return shortName;
-    }
     if (row.entry() && row.entry()->identity) {
-        return labelNode(nodes.first(), row.entry()->identity->address());
+        return labelNode(nodes.first(), row.entry()->identity->address(), m_domain);
     }
-    return nodeLabel(nodes.first().wireBytes());
+    return labelNode(nodes.first(), findAddress(m_status.get(), nodes.first().wireBytes()),
+                     m_domain);
 }
 
 std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(

@@ -5,8 +5,8 @@
 #include <set>
 #include <string_view>
 
-#include "engine/diagnosis/findings/node_label.h"
 #include "engine/diagnosis/status/cluster_status.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"
@@ -164,8 +164,8 @@ private:
                 addLabelFields(node, record, now);
             }
             if (canHaveLabels() || node.isUnhealthy()) {
-                node.shortName = m_model.store().domain().shorten(
-                    NodeName(diagnosis::labelNode(record.status.name(), record.status.address())));
+                node.shortName =
+                    labelNode(node.name, record.status.address(), m_model.store().domain());
                 node.injectedFault = m_model.injectedFault(node.name);
             }
             if (record.isLocal && !m_map.localNode) {

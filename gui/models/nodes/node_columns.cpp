@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/status/formatting.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
@@ -193,8 +194,10 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
              if (node.isLocal) {
                  return QString(name + u'\n' + NodeColumns::tr("Local node"));
              }
-             // The table may omit the domain.
-             return name.contains(u'.') ? name : QString();
+             // The table may omit the domain, or show the address instead.
+             const bool mayDiffer =
+                 name.contains(u'.') || isLabeledByAddress(node.name(), node.status.address());
+             return mayDiffer ? name : QString();
          },
      .field = "name"},
     {.column = Model::Address,

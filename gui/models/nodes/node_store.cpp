@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/diagnosis/findings/node_label.h"
 #include "engine/diagnosis/status/cluster_status.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
@@ -148,7 +149,7 @@ const std::vector<int>& NodeStore::nameRanks() const {
     }
     QStringList names;
     for (const NodeRecord& record : m_records) {
-        names << record.name().escaped();
+        names << labelNode(record.name(), record.status.address());
     }
     const auto before = [&names](int a, int b) { return compareNatural(names[a], names[b]) < 0; };
     // Records are only appended, so the existing records keep their relative order. Sort only the
@@ -389,6 +390,9 @@ void NodeStore::applyMemberStatus(NodeRecord& record, const diagnosis::MemberSta
     record.isPolled = !m_localName;
     record.isLocal = isLocalNode(record);
     markChanged(record, compareIdentity(before, status));
+    if (before.address() != status.address() && diagnosis::isGeneratedName(status.name())) {
+        m_nameRanks.clear();
+    }
     const bool hasNewProductTags = before.productTags() != status.productTags();
     if (hasNewProductTags) {
         markChanged(record, Metadata);

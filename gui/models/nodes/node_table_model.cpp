@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_completion.h"
 #include "gui/models/nodes/node_columns.h"
@@ -39,7 +40,7 @@ QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
         return isException(node, index.column());
     }
     if (role == ShortNameRole) {
-        return m_store.domain().shorten(node.name());
+        return labelNode(node.name(), node.status.address(), m_store.domain());
     }
     if (role == InjectedFaultRole) {
         return injectedFault(node.name());

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
@@ -68,11 +69,19 @@ QString localNodeSuffix() {
     return QStringLiteral("  ") + NodeDelegate::tr("local", "marks the local node");
 }
 
-/// Returns the mark of the local node or of a fault in the demo. Its text can be empty.
+/// Returns the mark of the local node, the end of a generated name, or the mark of a fault in the
+/// demo. Its text can be empty.
 TextRun makeNameSuffix(const QModelIndex& index) {
     const QFont font = fontForRole(FontRole::Small);
-    if (recordOfCell(index)->isLocal) {
+    Record record = *recordOfCell(index);
+    if (record.isLocal) {
         return {localNodeSuffix(), theme().link, font};
+    }
+    if (isLabeledByAddress(record.name(), record.status.address())) {
+        // A restarted node has a new name at the same address. The end of a ULID is random.
+        constexpr int kNameEndChars = 6;
+        return {QStringLiteral("  …") + record.name().escaped().right(kNameEndChars), theme().text3,
+                font};
     }
     const QString fault = index.data(NodeTableModel::InjectedFaultRole).toString();
     return {fault.isEmpty() ? fault : QStringLiteral("  ") + fault, theme().error, font};

@@ -5,6 +5,7 @@
 #include <QScrollArea>
 #include <QToolButton>
 
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/node_history.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -126,7 +127,8 @@ void NodeDetailsView::tick(base::WallTime now) {
     m_now = now;
     const NodeRecord* record = m_model.record(m_node);
     m_body->setVisible(record != nullptr);
-    m_name->setText(escapeOrEmpty(m_node));
+    m_name->setText(record ? labelNode(record->name(), record->status.address())
+                           : escapeOrEmpty(m_node));
     m_glyph->setVisible(record != nullptr);
     m_buttons->setVisible(record != nullptr && !record->isLocal &&
                           m_model.capabilities().acceptsCommands());

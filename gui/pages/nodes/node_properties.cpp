@@ -3,6 +3,7 @@
 #include <QLabel>
 
 #include "engine/app_protocols/serf/coordinate.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/models/nodes/tag_statistics.h"
@@ -63,12 +64,12 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
     QLabel* title =
         makeLabel(this, QStringLiteral("propertiesTitle"), FontRole::SmallStrong, "secondary");
     title->setText(tr("Node"));
-    m_properties =
-        new PropertyGrid(this, QStringLiteral("nodeProperties"),
-                         {QStringLiteral("nodeAddress"), QStringLiteral("podValue"),
-                          QStringLiteral("nodeIncarnation"), QStringLiteral("suspectedByValue"),
-                          QStringLiteral("protocolValue"), QStringLiteral("delegateValue"),
-                          QStringLiteral("ackPayloadValue"), QStringLiteral("undecodedValue")});
+    m_properties = new PropertyGrid(
+        this, QStringLiteral("nodeProperties"),
+        {QStringLiteral("nodeFullName"), QStringLiteral("nodeAddress"), QStringLiteral("podValue"),
+         QStringLiteral("nodeIncarnation"), QStringLiteral("suspectedByValue"),
+         QStringLiteral("protocolValue"), QStringLiteral("delegateValue"),
+         QStringLiteral("ackPayloadValue"), QStringLiteral("undecodedValue")});
     makeColumnLayout(this, {m_metaTitle, m_rawMeta, m_tags, Spacing{10}, title, m_properties},
                      {.spacing = 6});
 }
@@ -79,6 +80,9 @@ void NodeProperties::showRecord(const NodeRecord& record, const TagStatistics& s
     const auto addRow = [&](const QString& name, const QString& value) {
         m_properties->setRow(row++, name, value);
     };
+    addRow(tr("Name"), isLabeledByAddress(record.name(), record.status.address())
+                           ? record.name().escaped()
+                           : QString());
     addRow(tr("Address"), hasKnownAddress(record.status) ? record.addressText() : tr("unknown"));
     addRow(tr("Pod"), record.pod);
     const auto incarnation = record.status.incarnation();

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <set>
 
-#include "engine/diagnosis/findings/node_label.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/timeline/timeline_text.h"
 #include "gui/widgets/style/type_scale.h"
@@ -30,19 +30,19 @@ constexpr int kMaxGutterWidth = 360;
 /// Distance in pixels within which the pointer is on a suspicion tick or a mark.
 constexpr double kTickReach = 4;
 
-const std::string& labelLane(const recording::NodeLane& lane) {
-    return !lane.address.empty() && diagnosis::isGeneratedName(lane.name) ? lane.address
-                                                                          : lane.name;
+QString labelLane(const recording::NodeLane& lane, const SharedDomain& domain) {
+    return labelNode(NodeName(lane.name),
+                     base::Endpoint::parse(lane.address).value_or(base::Endpoint()), domain);
 }
 
 /// Returns the width of the label column. The longest name stands in for the widest one, so that
 /// only one name is measured.
 int measureGutter(const recording::Summary& summary, const SharedDomain& domain,
                   const std::string& groupTag) {
-    std::string_view name;
+    QString name;
     std::string_view value;
     for (const recording::NodeLane& lane : summary.nodes) {
-        if (const std::string& label = labelLane(lane); label.size() > name.size()) {
+        if (const QString label = labelLane(lane, domain); label.size() > name.size()) {
             name = label;
         }
         if (const auto tag = lane.tags.find(groupTag);
@@ -57,9 +57,8 @@ int measureGutter(const recording::Summary& summary, const SharedDomain& domain,
     const QFontMetrics metrics(fontForRole(FontRole::Heading));
     const int groupWidth = metrics.horizontalAdvance(TimelineText::rowLabel(sample));
     sample.kind = recording::LaneRow::Kind::Remainder;
-    const int width =
-        std::max({groupWidth, metrics.horizontalAdvance(domain.shorten(NodeName(name))),
-                  metrics.horizontalAdvance(TimelineText::rowLabel(sample))});
+    const int width = std::max({groupWidth, metrics.horizontalAdvance(name),
+                                metrics.horizontalAdvance(TimelineText::rowLabel(sample))});
     return std::clamp(width + scaled(kLaneLabelIndent + 8), scaled(kMinGutterWidth),
                       scaled(kMaxGutterWidth));
 }
@@ -252,11 +251,8 @@ QString TimelineScene::labelRow(const recording::LaneRow& row) const {
     if (row.kind != recording::LaneRow::Kind::Node) {
         return TimelineText::rowLabel(row);
     }
-    if (!diagnosis::isGeneratedName(row.name)) {
-        return domain.shorten(NodeName(row.name));
-    }
-    return TextFormat::escapeName(
-        labelLane(*std::ranges::find(summary->nodes, row.name, &recording::NodeLane::name)));
+    return labelLane(*std::ranges::find(summary->nodes, row.name, &recording::NodeLane::name),
+                     domain);
 }
 
 QString TimelineScene::describeItem(int item) const {

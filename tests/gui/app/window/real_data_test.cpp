@@ -1,6 +1,8 @@
 #include <QHeaderView>
 #include <QTableView>
 
+#include "engine/diagnosis/findings/node_label.h"
+#include "gui/widgets/wrapping_label.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/scripted_session.h"
@@ -149,9 +151,26 @@ private Q_SLOTS:
         QFETCH(QString, name);
         QFETCH(QString, ip);
         showCluster(size, name, ip);
-        const QString withoutDomain = name.arg(1).section('.', 0, 0);
-        QTRY_COMPARE(findMissing(table("nodeTable"), 0, {withoutDomain, ip.arg(1), "11.5 ms"}),
-                     QString());
+        const QString host = name.arg(1).section('.', 0, 0);
+        const QString shown = diagnosis::isGeneratedName(host.toStdString()) ? host.right(6) : host;
+        QTRY_COMPARE(findMissing(table("nodeTable"), 0, {shown, ip.arg(1), "11.5 ms"}), QString());
+    }
+
+    void labelsAGeneratedNameByItsAddress() {
+        const QString name = "01MBBVZZTW7X4C69SKC8NVVKZ%1";
+        showCluster({1280, 720}, name, "10.0.0.%1");
+        m_app->window->selectNode(NodeName(name.arg(3).toStdString()));
+        const QString label = "10.0.0.3:7946";
+        const auto paints = [](QWidget& view, const QString& text) {
+            return std::ranges::any_of(paintedTexts(view), [&](const PaintedText& line) {
+                return line.text.contains(text);
+            });
+        };
+        for (const char* view : {"nodeTable", "messageTable"}) {
+            QVERIFY2(paints(*table(view).viewport(), label), view);
+            QVERIFY2(!paints(*table(view).viewport(), "01MBB"), view);
+        }
+        QCOMPARE(m_app->find<WrappingLabel>("nodeName").text(), label);
     }
 };
 
