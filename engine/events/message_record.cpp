@@ -78,17 +78,23 @@ base::Phrase formatReach(const MessageRecord& message) {
     return base::phrase("Sent to {0} of {1}", counts.sent, total);
 }
 
-base::Phrase summarizeOnlyRecipient(const RecipientResult& result) {
-    if (result.status() == RecipientStatus::Confirmed) {
-        return base::phrase("Confirmed by {0}", result.node);
+/// Omits the name of an addressee, which the front ends show before the result.
+base::Phrase summarizeOnlyRecipient(const MessageRecord& message) {
+    const RecipientResult& result = message.recipients.front();
+    if (result.status() < RecipientStatus::Sent) {
+        return result.reason.empty() ? base::phrase("Not sent") : result.reason;
     }
+    const bool isAddressee = message.addressees.size() == 1;
     if (result.evidence == DeliveryEvidence::TcpWritten) {
-        return base::phrase("Sent to {0}, which may not have read it", result.node);
+        return isAddressee ? base::phrase("Sent, but possibly not read")
+                           : base::phrase("Sent to {0}, which may not have read it", result.node);
     }
-    if (result.status() == RecipientStatus::Sent) {
-        return base::phrase("Sent to {0}", result.node);
+    if (isAddressee) {
+        return formatRecipientStatus(result.status());
     }
-    return result.reason.empty() ? base::phrase("Not sent") : result.reason;
+    return result.status() == RecipientStatus::Confirmed
+               ? base::phrase("Confirmed by {0}", result.node)
+               : base::phrase("Sent to {0}", result.node);
 }
 
 base::Phrase summarizeRecipients(const MessageRecord& message) {
@@ -96,12 +102,16 @@ base::Phrase summarizeRecipients(const MessageRecord& message) {
     if (message.isPending && counts.unknown == counts.total()) {
         return base::phrase("Sending");
     }
+    if (message.direction == MessageDirection::Incoming && message.transmissions.size() == 1) {
+        // The only copy is the one that the session has received.
+        return {};
+    }
     if (!message.isOutgoing() && message.transmissions.size() == 1) {
         // Nothing suggests that the message was meant for other nodes.
         return base::phrase("Sent to {0}", message.transmissions.front().to);
     }
     if (message.recipients.size() == 1 && counts.unknown == 0) {
-        return summarizeOnlyRecipient(message.recipients.front());
+        return summarizeOnlyRecipient(message);
     }
     if (counts.failed > 0) {
         return base::phrase("{0}, {1} failed", formatReach(message), counts.failed);

@@ -19,6 +19,23 @@
         </message>
     </context>
     <context>
+        <name>RecipientField</name>
+        <message numerus="yes">
+            <source>The recipients include %n dead node(s) (%1).</source>
+            <translation>
+                <numerusform>The recipients include %n dead node (%1).</numerusform>
+                <numerusform>The recipients include %n dead nodes (%1).</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>The send skips %n matching node(s) that died or left (%1).</source>
+            <translation>
+                <numerusform>The send skips %n matching node that died or left (%1).</numerusform>
+                <numerusform>The send skips %n matching nodes that died or left (%1).</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>StateHistoryBar</name>
         <message numerus="yes">
             <source>%n suspicion(s)</source>

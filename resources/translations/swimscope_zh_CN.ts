@@ -10052,8 +10052,16 @@
             <translation>丢失的广播</translation>
         </message>
     <message>
-            <source>Cannot send to {0}: the node is {1} and not in the local node&apos;s member list</source>
-            <translation>无法发送到 {0}：该节点状态为 {1}，且不在本地节点的成员表中</translation>
+            <source>the node is {0} and not in the local node&apos;s member list</source>
+            <translation>该节点状态为 {0}，且不在本地节点的成员表中</translation>
+        </message>
+    <message>
+            <source>Cannot send: {0}</source>
+            <translation>无法发送：{0}</translation>
+        </message>
+    <message>
+            <source>Sent, but possibly not read</source>
+            <translation>已发送，但可能未被读取</translation>
         </message>
 </context>
 <context>
@@ -10581,6 +10589,10 @@
     <message>
             <source>Options</source>
             <translation>选项</translation>
+        </message>
+    <message>
+            <source>Not available: the agents parse every direct message as a Serf message.</source>
+            <translation>不可用：agent 会把每条直接消息都当作 Serf 消息解析。</translation>
         </message>
 </context>
 <context>
@@ -14019,6 +14031,22 @@ Samples: %4 (latest %5 ago)</source>
     <message>
             <source>“%1” is both a field and a tag. Write “tag.%1=” for the tag or “%1:” for the field.</source>
             <translation>“%1”既是字段又是标签。标签请写“tag.%1=”，字段请写“%1:”。</translation>
+        </message>
+    <message>
+            <source>Every node that matches %1 is dead or has left.</source>
+            <translation>匹配 %1 的节点均已失效或已离开。</translation>
+        </message>
+    <message numerus="yes">
+            <source>The recipients include %n dead node(s) (%1).</source>
+            <translation>
+                <numerusform>接收方包含 %n 个失效节点（%1）。</numerusform>
+            </translation>
+        </message>
+    <message numerus="yes">
+            <source>The send skips %n matching node(s) that died or left (%1).</source>
+            <translation>
+                <numerusform>发送时将跳过 %n 个已失效或已离开的匹配节点（%1）。</numerusform>
+            </translation>
         </message>
 </context>
 <context>

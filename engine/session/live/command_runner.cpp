@@ -323,10 +323,14 @@ void CommandRunner::operator()(const SendCommand& send) {
     if (recipients.empty() && listed != nullptr) {
         // Another process may have the node's former address by now.
         const char* state = diagnosis::memberStateName(listed->nodeVerdict().state());
-        reply(false,
-              base::phrase(
-                  "Cannot send to {0}: the node is {1} and not in the local node's member list",
-                  send.node, base::verbatim(state)));
+        const base::Phrase cause = base::phrase(
+            "the node is {0} and not in the local node's member list", base::verbatim(state));
+        m_outbox.report(swim::Event(
+            swim::CommandResult{.id = m_id,
+                                .ok = false,
+                                .text = base::phrase("Cannot send to {0}: {1}", send.node, cause),
+                                .elapsed = {},
+                                .cause = base::Error{cause}}));
         return;
     }
     events::PreparedMessage prepared = prepareMemberMessage(toMessageRequest(send, recipients));

@@ -35,9 +35,15 @@ void EventOutbox::report(events::SessionEvent event) {
     if (!accept(event)) {
         return;
     }
+    const bool isMessageResult = m_recipients.isAwaitedResult(event);
     m_recipients.handleEvent(m_now, event);
     flush();
-    release(makeRecord(std::move(event)));
+    if (isMessageResult) {
+        // The message's record reports a failure, so a journal entry would repeat it.
+        publish(makeRecord(std::move(event)));
+    } else {
+        release(makeRecord(std::move(event)));
+    }
 }
 
 void EventOutbox::reportUserMessage(const swim::MessageReceived& received,

@@ -55,14 +55,17 @@ events::DeliveryEvidence findSendEvidence(const swim::CommandResult& result, boo
     return result.isCloseTimeout ? Evidence::TcpWritten : Evidence::SendFailed;
 }
 
-/// The failure of a single recipient is the message's result, so it is a whole sentence. Several
-/// recipients are grouped by their reasons, which therefore omit the name.
+/// Omits the recipient's name, which the record has. The failure of a single recipient is the
+/// message's result, so it is a whole sentence.
 base::Phrase describeSendFailure(const swim::CommandResult& result, std::size_t recipients) {
     if (result.ok) {
         return {};
     }
-    const bool isGrouped = recipients > 1 && !result.cause.text.empty();
-    return isGrouped ? result.cause.text.phrase() : result.text.phrase();
+    if (result.cause.text.empty() || result.cause.code == base::ErrorCode::UnknownNode) {
+        return result.text.phrase();
+    }
+    const base::Phrase cause = result.cause.text.phrase();
+    return recipients > 1 ? cause : base::phrase("Cannot send: {0}", cause);
 }
 
 }  // namespace
@@ -186,6 +189,13 @@ void RecipientTracker::handleEvent(base::Instant now, const events::SessionEvent
     } else if (std::holds_alternative<events::SessionEnded>(event)) {
         finishAll(now);
     }
+}
+
+bool RecipientTracker::isAwaitedResult(const events::SessionEvent& event) const {
+    const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
+    return result && std::ranges::any_of(m_messages, [result](const auto& entry) {
+               return entry.second.pendingCommands.contains(result->id);
+           });
 }
 
 void RecipientTracker::finishAll(base::Instant now) {

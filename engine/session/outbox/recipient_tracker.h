@@ -61,6 +61,8 @@ public:
     void beginSend(base::Instant now, swim::CommandId id, events::MessageRecord sent);
     /// Handles an event that the session is about to report.
     void handleEvent(base::Instant now, const events::SessionEvent& event);
+    /// Returns true for a command result that handleEvent() would add to a message's record.
+    bool isAwaitedResult(const events::SessionEvent& event) const;
     /// Ends the tracking of all messages, and closes their records.
     void finishAll(base::Instant now);
     /// Returns the ID of the query's record, or 0 if its tracking has ended.

@@ -4,6 +4,8 @@
 #include <QMainWindow>
 #include <QStatusBar>
 #include <QToolButton>
+#include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -165,13 +167,17 @@ void SendController::updateRecipients() {
     }
     // Nodes that left or were reaped stay in the table but cannot receive messages. Those of an
     // alarm remain recipients, so that a send to a filter reports them as failed.
-    peers.removeIf([this](const NodeName& name) {
+    const auto isUnavailable = [this](const NodeName& name) {
         const NodeRecord* record = m_bridge.nodes().record(name);
         if (record == nullptr || record->state() == MemberState::Left) {
             return true;
         }
         return record->reapedAt && !record->hasUnacknowledgedAlarm;
-    });
+    };
+    NodeNames unavailable;
+    std::ranges::copy_if(peers, std::back_inserter(unavailable), isUnavailable);
+    peers.removeIf(isUnavailable);
+    m_widgets.pages->messages().composer().setUnavailableNodes(unavailable);
     const diagnosis::Product& cluster = m_bridge.status().cluster().product();
     NodeApplicationMap applications;
     for (const NodeName& name : std::as_const(peers)) {

@@ -27,6 +27,14 @@ ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
     return isFinding ? ConsoleModel::Findings : ConsoleModel::Nodes;
 }
 
+/// Returns true for a row that is shown even if its group is hidden.
+bool isUrgentRow(const ConsoleRow& row) {
+    if (const events::JournalEntry* entry = row.entry()) {
+        return !entry->isRoutine && entry->severity >= events::JournalSeverity::Warning;
+    }
+    return row.message()->hasFailed();
+}
+
 /// Returns true if the entry has the title of a finding, and that title names the entry's node.
 bool isNamedInTitle(const events::JournalEntry& entry) {
     if (entry.findingId.empty()) {
@@ -368,10 +376,7 @@ bool ConsoleModel::matchesAddress(const ConsoleRow& row, const FilterTerm& term)
 
 bool ConsoleModel::isShown(const Line& line) const {
     const ConsoleRow& row = line.content;
-    const events::JournalEntry* entry = row.entry();
-    const bool isUrgent =
-        entry && !entry->isRoutine && entry->severity >= events::JournalSeverity::Warning;
-    if (!isUrgent && m_hiddenGroups.contains(findConsoleGroup(row))) {
+    if (!isUrgentRow(row) && m_hiddenGroups.contains(findConsoleGroup(row))) {
         return false;
     }
     return m_range.contains(row.time()) && m_filter.matches([&](const FilterTerm& term) {

@@ -39,6 +39,11 @@ private:
 
 DeliveryRows listRecipientRows(const events::MessageRecord& message, const ConsoleModel& console) {
     using Status = events::RecipientStatus;
+    if (message.direction == events::MessageDirection::Incoming &&
+        message.transmissions.size() == 1) {
+        // The only recipient is the local node.
+        return {};
+    }
     std::vector<events::Transmission> firstCopies;
     std::set<std::string> traced;
     for (const events::Transmission& copy : message.transmissions) {

@@ -64,6 +64,10 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
         const NodeRecord* record = m_nodeModel.record(name);
         return record != nullptr && filter.matches(*record, currentWallTime());
     });
+    m_messages->composer().setStateLookup([this](const NodeName& name) {
+        const NodeRecord* record = m_nodeModel.record(name);
+        return record != nullptr ? record->state() : MemberState::Unknown;
+    });
     m_messages->composer().setTagLookup(
         [this](const QString& key) { return m_nodeModel.store().hasTag(key); });
     connect(m_messages, &ConsolePane::messageSelected, m_map, &ClusterMap::markRecipients);

@@ -127,6 +127,8 @@ DeliveryView::DeliveryView(QWidget* action, QWidget* parent) : QWidget(parent) {
     QLabel* heading =
         makeLabel(this, QStringLiteral("deliveryHeading"), FontRole::SmallStrong, "secondary");
     heading->setText(tr("Delivery"));
+    // Free height belongs below the list.
+    heading->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_reach = new WrappingLabel(this, QStringLiteral("deliveryReach"), FontRole::Title);
     m_bar = makeWidget<DeliveryBar>(this, QStringLiteral("deliveryBar"));
     setScaledHeight(*m_bar, kDeliveryBarHeight);
@@ -167,7 +169,11 @@ void DeliveryView::setMessage(const events::MessageRecord& message, const Consol
     // The empty part of the bar would suggest that the other nodes have missed a relayed message.
     m_bar->setVisible(isHeading && !events::isRelayedUnseen(message));
 
-    QStringList lines{isHeading ? QString() : verdict,
+    // The list has the same result for a single recipient, with more detail.
+    const bool hasOneResult = message.recipients.size() == 1 && message.counts.unknown == 0;
+    const bool isPlainSend = message.isOutgoing() && message.error.empty() && !hasSpread(message);
+    const bool isListed = hasOneResult && isPlainSend;
+    QStringList lines{isHeading || isListed ? QString() : verdict,
                       translatePhrase(events::formatCopies(message))};
     lines.removeAll(QString());
     setTextOrHide(*m_result, lines.join(u'\n'));

@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QStandardItemModel>
 #include <algorithm>
 #include <utility>
 
@@ -376,8 +377,8 @@ void MessageComposer::setDelivery(events::Delivery method) {
     if (method == events::Delivery::Broadcast && m_context.usesSerfProtocol()) {
         method = events::Delivery::UserEvent;
     }
-    if (const int index = m_delivery->findData(static_cast<int>(method)); index >= 0) {
-        m_delivery->setCurrentIndex(index);
+    if (m_listedDeliveries.contains(method)) {
+        m_delivery->setCurrentIndex(m_delivery->findData(static_cast<int>(method)));
     }
 }
 
@@ -423,6 +424,14 @@ void MessageComposer::selectOfferedDelivery(bool isReset) {
             m_delivery->addItem(deliveryName(method), static_cast<int>(method));
             m_delivery->setItemData(m_delivery->count() - 1, describeDelivery(method),
                                     Qt::ToolTipRole);
+        }
+        if (!offered.contains(events::Delivery::Reliable)) {
+            auto* item = new QStandardItem(deliveryName(events::Delivery::Reliable));
+            item->setData(static_cast<int>(events::Delivery::Reliable), Qt::UserRole);
+            item->setToolTip(
+                tr("Not available: the agents parse every direct message as a Serf message."));
+            item->setEnabled(false);
+            qobject_cast<QStandardItemModel*>(m_delivery->model())->appendRow(item);
         }
     }
     setDelivery(selected);
@@ -602,6 +611,9 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     QString warning = m_editor->describeResizedField();
     if (warning.isEmpty()) {
         warning = current.warning();
+    }
+    if (hasRecipientList(method)) {
+        warning = QStringList{m_recipients->recipients().warning, warning}.join(u' ').trimmed();
     }
     const bool hasNote = showsError || isExpanded() || !warning.isEmpty();
     m_noteRow->setVisible(!m_form->isHidden() && hasNote);

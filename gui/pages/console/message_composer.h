@@ -35,9 +35,9 @@ struct SendLock {
 };
 
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
-/// sent, the form shows the reason before the user tries. The form offers only the delivery methods
-/// that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The focus
-/// goes to the first field that the message needs.
+/// sent, the form shows the reason before the user tries. The form enables only the delivery
+/// methods that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The
+/// focus goes to the first field that the message needs.
 ///
 /// The form is one row. It grows upward for an error, the options or a long payload, and wraps if
 /// the payload would be too narrow. While nothing can be sent, the reason replaces an empty draft.
@@ -48,6 +48,9 @@ public:
     explicit MessageComposer(QWidget* parent = nullptr);
     /// Sets the possible recipients.
     void setNodes(const NodeNames& names, const NodeApplicationMap& applications = {});
+    /// Sets the listed nodes that cannot be recipients. Takes effect with the next setNodes().
+    void setUnavailableNodes(const NodeNames& names) { m_recipients->setUnavailableNodes(names); }
+    void setStateLookup(NodeStateLookup lookup) { m_recipients->setStateLookup(std::move(lookup)); }
     void setNodeMatcher(NodeMatcher matcher);
     void setTagLookup(TagLookup hasTag) { m_recipients->setTagLookup(std::move(hasTag)); }
     /// Addresses the draft to `node` and keeps its payload.

@@ -5,12 +5,17 @@
 #include <QCoreApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPainter>
 #include <QStringListModel>
 #include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
+#include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/zoom.h"
+#include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
@@ -24,6 +29,56 @@ constexpr int kRecipientChipChars = 30;
 constexpr int kFirstRecipientChars = 26;
 constexpr int kNextRecipientChars = 3;
 constexpr QLatin1String kAllNodesKeyword("all");
+/// Minimum width of the completion popup, in average characters.
+constexpr int kRecipientPopupChars = 40;
+/// In pixels at 100% zoom.
+constexpr int kRecipientGlyphSize = 12;
+constexpr qsizetype kMaxNamesInRecipientWarning = 3;
+
+/// Paints a completion with the node's current state.
+class RecipientDelegate final : public RowDelegate {
+public:
+    RecipientDelegate(NodeStateLookup findState, QObject* parent)
+        : RowDelegate(parent), m_findState(std::move(findState)) {}
+
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        return {RowDelegate::sizeHint(option, index).width(), scaled(kRowHeight)};
+    }
+
+protected:
+    void paintContent(QPainter& painter, const QRect& content,
+                      const QModelIndex& index) const override {
+        const QString name = index.data().toString();
+        const QFont font = fontForRole(FontRole::Body);
+        QRect rest = content.adjusted(scaled(kRecipientGlyphSize + kCellPadding), 0, 0, 0);
+        if (name != kAllNodesKeyword) {
+            const MemberState state = m_findState(NodeName::fromUserInput(name));
+            const QString label = TextFormat::stateLabel(state);
+            paintGlyph(painter,
+                       QRectF(content.topLeft(), QSize(scaled(kRecipientGlyphSize), rest.height())),
+                       severityGlyph(state));
+            paintRunsRightAligned(painter, rest, {{label, stateColors(state).text, font}});
+            rest.adjust(0, 0, -textCellSize(label, font).width(), 0);
+        }
+        paintRuns(painter, rest, {{name, theme().text, font}});
+    }
+
+private:
+    NodeStateLookup m_findState;
+};
+
+QString listFirstRecipients(const NodeNames& names) {
+    QStringList shown = escapeAll(names.mid(0, kMaxNamesInRecipientWarning));
+    if (names.size() > shown.size()) {
+        shown << QStringLiteral("…");
+    }
+    return TextFormat::joinList(shown);
+}
+
+void sortUniqueRecipients(NodeNames& names) {
+    std::sort(names.begin(), names.end());
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+}
 
 bool isLeftButtonRelease(const QEvent& event) {
     return event.type() == QEvent::MouseButtonRelease &&
@@ -83,6 +138,8 @@ RecipientField::RecipientField(QWidget* parent) : QFrame(parent) {
     m_text->setCompleter(completer);
     m_text->installEventFilter(this);
     completer->popup()->installEventFilter(this);
+    completer->popup()->setItemDelegate(
+        new RecipientDelegate([this](const NodeName& name) { return m_findState(name); }, this));
     // Queued, because the line edit inserts the completion after this signal.
     connect(completer, qOverload<const QString&>(&QCompleter::activated), this,
             &RecipientField::commitText, Qt::QueuedConnection);
@@ -164,10 +221,10 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
 }
 
 QString RecipientField::describeUnavailableNode(const NodeName& name) const {
-    if (m_matcher && m_matcher(NodeFilter(QStringLiteral("state:dead")), name)) {
+    if (m_findState(name) == MemberState::Dead) {
         return tr("Cannot send to %1: the node is dead").arg(name.escaped());
     }
-    if (m_matcher && m_matcher(NodeFilter(QStringLiteral("state:left")), name)) {
+    if (m_findState(name) == MemberState::Left) {
         return tr("Cannot send to %1: the node has left").arg(name.escaped());
     }
     return tr("Unknown node: %1").arg(name.escaped());
@@ -176,9 +233,9 @@ QString RecipientField::describeUnavailableNode(const NodeName& name) const {
 QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
     if (entry.kind == Entry::Kind::All) {
         // Like `send --all`, this omits dead nodes. A name or a filter still selects them.
-        const NodeFilter dead(QStringLiteral("state:dead"));
         NodeNames live = m_known;
-        live.removeIf([&](const NodeName& name) { return m_matcher && m_matcher(dead, name); });
+        live.removeIf(
+            [this](const NodeName& name) { return m_findState(name) == MemberState::Dead; });
         nodes << live;
         return reasonIf(live.isEmpty(), tr("There are no other nodes to send to."));
     }
@@ -196,13 +253,51 @@ QString RecipientField::resolve(const Entry& entry, NodeNames& nodes) const {
     if (!filter.error().message.isEmpty()) {
         return filter.error().message;
     }
-    const qsizetype before = nodes.size();
-    for (const NodeName& name : m_known) {
+    if (const NodeNames matches = findMatches(filter, m_known); !matches.isEmpty()) {
+        nodes << matches;
+        return {};
+    }
+    if (!findMatches(filter, m_unavailable).isEmpty()) {
+        return tr("Every node that matches %1 is dead or has left.").arg(entry.text);
+    }
+    return tr("No node matches %1.").arg(entry.text);
+}
+
+NodeNames RecipientField::findMatches(const NodeFilter& filter, const NodeNames& names) const {
+    NodeNames matches;
+    for (const NodeName& name : names) {
         if (m_matcher && m_matcher(filter, name)) {
-            nodes << name;
+            matches << name;
         }
     }
-    return nodes.size() > before ? QString() : tr("No node matches %1.").arg(entry.text);
+    return matches;
+}
+
+QString RecipientField::describeInactiveMatches(const QList<Entry>& entered) const {
+    NodeNames dead;
+    NodeNames skipped;
+    for (const Entry& entry : entered) {
+        if (entry.kind == Entry::Kind::Filter) {
+            const NodeFilter filter(entry.text, m_hasTag);
+            dead << findMatches(filter, m_known);
+            skipped << findMatches(filter, m_unavailable);
+        }
+    }
+    dead.removeIf([this](const NodeName& name) { return m_findState(name) != MemberState::Dead; });
+    sortUniqueRecipients(dead);
+    sortUniqueRecipients(skipped);
+    QStringList sentences;
+    if (!dead.isEmpty()) {
+        sentences << tr("The recipients include %n dead node(s) (%1).", nullptr,
+                        static_cast<int>(dead.size()))
+                         .arg(listFirstRecipients(dead));
+    }
+    if (!skipped.isEmpty()) {
+        sentences << tr("The send skips %n matching node(s) that died or left (%1).", nullptr,
+                        static_cast<int>(skipped.size()))
+                         .arg(listFirstRecipients(skipped));
+    }
+    return sentences.join(u' ');
 }
 
 RecipientField::Recipients RecipientField::recipients() const {
@@ -222,8 +317,8 @@ RecipientField::Recipients RecipientField::recipients() const {
             result.isAll = true;
         }
     }
-    std::sort(result.nodes.begin(), result.nodes.end());
-    result.nodes.erase(std::unique(result.nodes.begin(), result.nodes.end()), result.nodes.end());
+    sortUniqueRecipients(result.nodes);
+    result.warning = describeInactiveMatches(entered);
     return result;
 }
 
@@ -260,6 +355,8 @@ void RecipientField::updateChips() {
     m_text->setMinimumWidth(
         fontMetrics().averageCharWidth() *
         (shown > 0 && m_text->text().isEmpty() ? kNextRecipientChars : kFirstRecipientChars));
+    m_text->completer()->popup()->setMinimumWidth(fontMetrics().averageCharWidth() *
+                                                  kRecipientPopupChars);
     m_text->setAccessibleDescription(TextFormat::joinList(texts));
 }
 

@@ -3,6 +3,7 @@
 #include <QFrame>
 #include <functional>
 
+#include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/recipient_entry.h"
 #include "gui/models/filter/node_filter.h"
@@ -15,6 +16,8 @@ namespace swimscope::gui {
 
 /// Returns true if the node with this name matches the filter.
 using NodeMatcher = std::function<bool(const NodeFilter&, const NodeName&)>;
+/// Returns the state in the node table, or Unknown if the table has no such node.
+using NodeStateLookup = std::function<MemberState(const NodeName&)>;
 
 /// The To field of a message. An entry is a node name, a node filter such as "tag.role:db", or
 /// "all". Enter turns the typed entry into a chip, and Backspace or a click removes a chip.
@@ -30,11 +33,16 @@ public:
         bool isAll = false;
         /// Why the entries are invalid or select no node, or an empty string.
         QString error;
+        /// Names the dead nodes and the nodes that have left, if a filter matches any.
+        QString warning{};
     };
 
     explicit RecipientField(QWidget* parent = nullptr);
     /// Sets the nodes that can be selected. Entries are kept even if their node is gone.
     void setKnownNodes(const NodeNames& names);
+    /// Sets the listed nodes that cannot be selected, because they have left or were reaped.
+    void setUnavailableNodes(const NodeNames& names) { m_unavailable = names; }
+    void setStateLookup(NodeStateLookup findState) { m_findState = std::move(findState); }
     void setMatcher(NodeMatcher matcher) { m_matcher = std::move(matcher); }
     void setTagLookup(TagLookup hasTag) { m_hasTag = std::move(hasTag); }
     /// Replaces the entries with these nodes, or with "all" if `names` is empty.
@@ -58,6 +66,9 @@ private:
     QString resolve(const Entry& entry, NodeNames& nodes) const;
     /// Returns why a node that is not among the known nodes cannot be a recipient.
     QString describeUnavailableNode(const NodeName& name) const;
+    NodeNames findMatches(const NodeFilter& filter, const NodeNames& names) const;
+    /// Returns Recipients::warning for valid entries.
+    QString describeInactiveMatches(const QList<Entry>& entered) const;
     void commitText();
     void updateChips();
 
@@ -66,6 +77,8 @@ private:
     QStringListModel* m_completions;
     QList<Entry> m_entries;
     NodeNames m_known;
+    NodeNames m_unavailable;
+    NodeStateLookup m_findState = [](const NodeName&) { return MemberState::Unknown; };
     NodeMatcher m_matcher;
     TagLookup m_hasTag;
 };

@@ -68,13 +68,48 @@ private Q_SLOTS:
         QVERIFY(m_bridge->console().totalCount() >= 4);
     }
 
+    void reportsAFailedSendInOneRow() {
+        QCOMPARE(m_bridge->start(demo()), QString());
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
+        ConsoleModel& console = m_bridge->console();
+        console.setGroupVisible(ConsoleModel::Messages, false);
+        console.setFilter("ghost");
+        m_bridge->send({{"ghost"}, "hello"});
+        m_cluster->advance();
+        QCOMPARE(console.rowCount(), 1);
+        QVERIFY(console.message(0) && console.message(0)->hasFailed());
+        // Other commands have no row of their own.
+        m_bridge->ping("ghost");
+        m_cluster->advance();
+        QCOMPARE(console.rowCount(), 2);
+    }
+
+    void namesTheRecipientOfAFailedSendOnce() {
+        QCOMPARE(m_bridge->start(demo()), QString());
+        m_cluster->advance();
+        QCOMPARE(aliveCount(), kDemoMembers);
+        const NodeName node = peer();
+        m_cluster->kill(node.escaped());
+        // The first send fails in the transport, and the second one after the node was reaped.
+        for (int i = 1; i <= 2; ++i) {
+            m_bridge->send({{node}, "hello"});
+            QVERIFY(m_cluster->advanceUntil(
+                [&] { return results().size() == i && lastResult() != "Sending"; }));
+            QVERIFY2(lastResult().startsWith("Cannot send: "), qPrintable(lastResult()));
+            QVERIFY2(!lastResult().contains(node.escaped()), qPrintable(lastResult()));
+            QVERIFY(m_cluster->advanceUntil(
+                [&] { return m_bridge->nodes().record(node)->reapedAt.has_value(); }));
+        }
+    }
+
     void tracksMessageResults() {
         QCOMPARE(m_bridge->start(demo()), QString());
         m_cluster->advance();
         QCOMPARE(aliveCount(), kDemoMembers);
         m_bridge->send({{peer()}, "hello"});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "Sent to " + peer().escaped());
+        QCOMPARE(lastResult(), "Sent");
         m_bridge->send({{}, "to all nodes", swimscope::events::Delivery::Broadcast});
         m_bridge->send({{peer(), "no-such-node"}, "hello"});
         m_cluster->advance();
@@ -169,7 +204,7 @@ private Q_SLOTS:
                         .delivery = swimscope::events::Delivery::BestEffort,
                         .envelope = true});
         m_cluster->advance();
-        QCOMPARE(lastResult(), "Sent to other");
+        QCOMPARE(lastResult(), "Sent");
         m_bridge->send({.payload = "v42",
                         .delivery = swimscope::events::Delivery::UserEvent,
                         .name = "deploy"});

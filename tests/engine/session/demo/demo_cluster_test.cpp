@@ -366,7 +366,7 @@ TEST_F(DemoClusterTest, AnnouncedBestEffortMessageReachesOnlyItsRecipient) {
     const events::MessageRecord direct =
         awaitSpread(submit(SendCommand{"db-1", payload("x"), "text/plain", /*reliable=*/false}));
     EXPECT_EQ(direct.transmissions.size(), 1u);
-    EXPECT_EQ(events::formatMessageResult(direct).english(), "Sent to db-1");
+    EXPECT_EQ(events::formatMessageResult(direct).english(), "Sent");
     EXPECT_GT(awaitSpread(submit(BroadcastCommand{payload("x")}), /*relayCount=*/1).senderCount,
               1u);
 }
@@ -395,8 +395,12 @@ TEST_F(DemoClusterTest, RepeatedTextHasItsOwnSpread) {
     const swim::CommandId first = submit(send);
     send.node = "db-2";
     const swim::CommandId second = submit(send);
-    EXPECT_EQ(events::formatMessageResult(awaitSpread(first)).english(), "Sent to db-1");
-    EXPECT_EQ(events::formatMessageResult(awaitSpread(second)).english(), "Sent to db-2");
+    for (const auto& [id, node] : {std::pair(first, "db-1"), std::pair(second, "db-2")}) {
+        const events::MessageRecord message = awaitSpread(id);
+        ASSERT_EQ(message.recipients.size(), 1u);
+        EXPECT_EQ(message.recipients.front().node, node);
+        EXPECT_EQ(events::formatMessageResult(message).english(), "Sent");
+    }
 }
 
 TEST_F(DemoClusterTest, AckHasTheIdOfItsQuery) {

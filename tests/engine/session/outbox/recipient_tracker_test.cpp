@@ -135,7 +135,7 @@ TEST_F(Recipients, EqualBytesAfterADirectSendAreAnotherMessage) {
         send(SendCommand{.node = "p1", .payload = payload, .reliable = false});
     sendFromFirstProgram();
     sendFromFirstProgram();
-    EXPECT_EQ(awaitCounts(id), "Sent to p1");
+    EXPECT_EQ(awaitCounts(id), "Sent");
     const auto messages = listMessages();
     ASSERT_EQ(messages.size(), 2u);
     EXPECT_EQ(messages[1].origin(), "p1");

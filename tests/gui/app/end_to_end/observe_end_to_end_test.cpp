@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(settings), QString());
         QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 4, kTimeoutMs);
         const auto& delivery = m_fixture->find<QComboBox>("delivery");
-        QTRY_COMPARE_WITH_TIMEOUT(delivery.count(), 2, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(delivery.findText("Best effort (UDP)"), -1, kTimeoutMs);
         QCOMPARE(delivery.currentText(), "User event");
     }
 

@@ -98,8 +98,8 @@ private Q_SLOTS:
         builder.after(1).recipients(1, {.sent = 1}, {{"a", Evidence::TcpClosed}});
         apply(builder.recipients(2, {.sent = 1}, {{"b", Evidence::TcpClosed}}));
         QCOMPARE(changed.count(), 1);
-        QCOMPARE(result.data().toString(), "Sent to b");
-        QCOMPARE(matching("\"Sent to\" | node:c"), "a|b|c");
+        QCOMPARE(result.data().toString(), "Sent");
+        QCOMPARE(matching("Sent | node:c"), "a|b|c");
     }
 
     void filtersAMessageAgainWhenItSpreads() {

@@ -121,6 +121,7 @@ private Q_SLOTS:
         swimscope::events::MessageRecord spread{
             .id = 1,
             .time = kStart,
+            .direction = swimscope::events::MessageDirection::BetweenPeers,
             .recipients = {{"b", DeliveryEvidence::PacketSent}, {"c"}},
             .counts = {.sent = 1, .unknown = 1},
             .transmissions = {{0ms, "a", "b", /*isTcp=*/false, /*isFirstCopy=*/true}},
@@ -137,6 +138,30 @@ private Q_SLOTS:
         QCOMPARE(m_view->findChild<QLabel*>("deliveryReach")->text(), "Sent to 1 of 2");
         QCOMPARE(m_view->findChild<QLabel*>("deliveryCaveats")->text(), "One host.");
         QCOMPARE(selected.count(), 0);
+    }
+
+    void reportsTheOnlyRecipientOnce() {
+        m_model->apply(EventBuilder()
+                           .sent(1, "db-1", "hi")
+                           .recipients(1, {.sent = 1}, {{"db-1", DeliveryEvidence::TcpClosed}})
+                           .take());
+        table().selectRow(0);
+        QCOMPARE(m_model->at(0).text(ConsoleRow::Note), "Sent");
+        QCOMPARE(deliveryRows(), (QStringList{"Sent over TCP without error", "db-1"}));
+        QVERIFY(m_view->findChild<QLabel*>("deliveryResult")->isHidden());
+    }
+
+    void doesNotReportAReceivedMessageAsSent() {
+        m_model->apply(EventBuilder()
+                           .addMessage({.id = 1,
+                                        .time = kStart,
+                                        .recipients = {{"local", DeliveryEvidence::TcpSeen}},
+                                        .counts = {.sent = 1},
+                                        .transmissions = {{0ms, "db-1", "local", true, true}}})
+                           .take());
+        table().selectRow(0);
+        QCOMPARE(m_model->at(0).text(ConsoleRow::Note), QString());
+        QVERIFY(m_view->findChild<QWidget*>("messageDelivery")->isHidden());
     }
 
     void listsAPeerThatDidNotCloseTheConnectionFirst() {

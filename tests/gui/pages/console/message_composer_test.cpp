@@ -19,6 +19,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/node_record_builder.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;
@@ -50,10 +51,13 @@ class MessageComposerTest : public QObject {
     QWidget& fields() { return *m_composer->findChild<QWidget*>("serfFields"); }
     QLineEdit& eventName() { return *m_composer->findChild<QLineEdit*>("eventName"); }
     void useSerfLimits() { m_composer->setSendContext({findProduct("serf")}); }
-    /// Returns the delivery methods, with the selected one in brackets.
+    /// Returns the enabled delivery methods, with the selected one in brackets.
     QStringList offeredKinds() {
         QStringList kinds;
         for (int i = 0; i < delivery().count(); ++i) {
+            if (!delivery().model()->index(i, 0).flags().testFlag(Qt::ItemIsEnabled)) {
+                continue;
+            }
             kinds << QString(i == delivery().currentIndex() ? "[%1]" : "%1")
                          .arg(delivery().itemText(i));
         }
@@ -61,6 +65,21 @@ class MessageComposerTest : public QObject {
     }
     void lock(const QString& reason, SendLock::Remedy remedy = {}) {
         m_composer->setLocks(SendLock{reason, remedy}, SendLock{reason, remedy});
+    }
+    /// Lists db-1 (alive), db-2 (dead) and db-3 (left).
+    void useNodesInEachState() {
+        const auto nodes = std::make_shared<NodeTableModel>();
+        swimscope::gui::test::EventBuilder builder;
+        builder.joined("db-1").joined("db-2").joined("db-3");
+        nodes->apply(builder.died("db-2").left("db-3").take());
+        m_composer->setNodeMatcher([nodes](const NodeFilter& filter, const NodeName& name) {
+            return filter.matches(*nodes->record(name), {});
+        });
+        m_composer->setStateLookup(
+            [nodes](const NodeName& name) { return nodes->record(name)->state(); });
+        m_composer->setUnavailableNodes({"db-3"});
+        m_composer->setNodes({"db-1", "db-2"});
+        m_composer->clearRecipients();
     }
     void pressCtrlEnter() { QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier); }
 
@@ -472,6 +491,8 @@ private Q_SLOTS:
         field.setMatcher([&nodes](const NodeFilter& filter, const NodeName& name) {
             return filter.matches(*nodes.record(name), {});
         });
+        field.setStateLookup(
+            [&nodes](const NodeName& name) { return nodes.record(name)->state(); });
         field.setTagLookup([&nodes](const QString& key) { return nodes.store().hasTag(key); });
         const auto enter = [&field](const char* text) {
             field.findChild<QLineEdit*>()->setText(text);
@@ -484,13 +505,47 @@ private Q_SLOTS:
         QCOMPARE(enter("old").error, "Cannot send to old: the node has left");
     }
 
+    void mentionsMatchingNodesThatAreDeadOrHaveLeft() {
+        useNodesInEachState();
+        const auto* note = m_composer->findChild<QLabel*>("composerNote");
+        editor().setPlainText("x");
+        recipients().setText("name~db");
+        QVERIFY(note->isVisible() && sendButton().isEnabled());
+        QVERIFY2(
+            note->text().contains(QRegularExpression(R"(1 dead.*\(db-2\).*skips 1.*\(db-3\))")),
+            qPrintable(note->text()));
+        recipients().setText("name:db-1");
+        QVERIFY(!note->isVisible());
+        recipients().setText("name:db-3");
+        QCOMPARE(note->text(), "Every node that matches name:db-3 is dead or has left.");
+    }
+
+    void completionsShowTheState() {
+        useNodesInEachState();
+        QTest::mouseClick(&recipients(), Qt::LeftButton);
+        QStringList texts;
+        for (const auto& line :
+             swimscope::gui::test::paintedTexts(*recipients().completer()->popup()->viewport())) {
+            texts << line.text;
+        }
+        QCOMPARE(texts, (QStringList{"all", "alive", "db-1", "dead", "db-2"}));
+    }
+
+    void explainsWhySerfHasNoReliableMessage() {
+        useSerfLimits();
+        m_composer->setNodes({"agent"}, {{"agent", {findProduct("serf")}}});
+        const int row = delivery().findText("Reliable (TCP)");
+        QVERIFY(delivery().itemData(row, Qt::ToolTipRole).toString().contains("Serf message"));
+        m_composer->setMessage({{"agent"}, "x", Delivery::Reliable});
+        QCOMPARE(offeredKinds(), (QStringList{"[User event]", "Query"}));
+    }
+
     void allOmitsDeadNodes() {
         NodeTableModel nodes;
         swimscope::gui::test::EventBuilder builder;
         nodes.apply(builder.joined("db-1").joined("web-1").died("web-1").take());
-        m_composer->setNodeMatcher([&nodes](const NodeFilter& filter, const NodeName& name) {
-            return filter.matches(*nodes.record(name), {});
-        });
+        m_composer->setStateLookup(
+            [&nodes](const NodeName& name) { return nodes.record(name)->state(); });
         m_composer->setMessage({{}, "x"});
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         pressCtrlEnter();
@@ -500,7 +555,7 @@ private Q_SLOTS:
         m_composer->setTarget("web-1");
         editor().setPlainText("again");
         QCOMPARE(m_composer->validationError(), QString());
-        m_composer->setNodeMatcher({});
+        m_composer.reset();
     }
 
     void limitsTheNumberOfRecipients() {
