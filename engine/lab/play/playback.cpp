@@ -37,6 +37,26 @@ std::vector<Action> selectActionsFor(const Run& run, sim::Protocol protocol) {
     return actions;
 }
 
+/// Adds a lost packet whose flight has ended to the focus of `scene`.
+void keepLostPacket(Scene& scene, Packet packet) {
+    const auto replacesPacket = [&](const Packet& other) {
+        const bool isLost = other.lostAt && *other.lostAt <= scene.at;
+        return isLost && other.to == packet.to && other.kind == packet.kind;
+    };
+    if (const auto newer = std::ranges::find_if(scene.packets, replacesPacket);
+        newer != scene.packets.end()) {
+        scene.focus.push_back(newer->id);
+        return;
+    }
+    // The picture draws only packets in flight.
+    const base::Duration age = scene.at - packet.arrival;
+    packet.sent += age;
+    packet.arrival += age;
+    *packet.lostAt += age;
+    scene.focus.push_back(packet.id);
+    scene.packets.push_back(std::move(packet));
+}
+
 }  // namespace
 
 Playback::Playback() {
@@ -222,6 +242,12 @@ void Playback::publish() {
     if (!isSeeking()) {
         // The subject stays selected after an undo has removed its moments.
         m_selection = selection();
+    }
+    // Without a narration, a lost packet is the only sign that an action has failed.
+    if (!m_isNarrated && !m_run->appliedActions().empty()) {
+        if (const std::optional<Packet> lost = m_run->recorder().findUndeliveredPacket()) {
+            keepLostPacket(m_scene, *lost);
+        }
     }
     chooseFocus();
     if (m_onChange) {

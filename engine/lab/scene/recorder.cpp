@@ -37,6 +37,18 @@ void markAsDirectMessage(std::vector<Packet>& packets, const sim::SendText& send
     }
 }
 
+/// Returns true if `packet` is part of the join, the message or the broadcast that `fault` starts.
+bool belongsTo(const Packet& packet, const sim::Fault& fault) {
+    if (const auto* join = std::get_if<sim::JoinHosts>(&fault)) {
+        return packet.isTcp && packet.from == join->host;
+    }
+    if (const auto* send = std::get_if<sim::SendText>(&fault)) {
+        return packet.kind == Packet::Kind::Message && packet.from == send->host;
+    }
+    return std::holds_alternative<sim::BroadcastText>(fault) && !packet.isTcp &&
+           !packet.data.empty();
+}
+
 }  // namespace
 
 Recorder::Recorder(sim::Cluster& cluster)
@@ -49,9 +61,32 @@ Recorder::~Recorder() {
 }
 
 void Recorder::update() {
+    for (const Packet& packet : m_packets) {
+        if (packet.arrival <= m_cluster.now()) {
+            trackDelivery(packet);
+        }
+    }
     std::erase_if(m_packets,
                   [this](const Packet& packet) { return packet.arrival < m_cluster.now(); });
     m_spreads.update(m_packets);
+}
+
+void Recorder::trackDelivery(const Packet& packet) {
+    if (!m_attempt || packet.sent < m_attempt->start || !belongsTo(packet, m_attempt->fault)) {
+        return;
+    }
+    if (!packet.lostAt) {
+        m_attempt->reached.insert(packet.to);
+    } else if (!m_attempt->reached.contains(packet.to)) {
+        m_attempt->lost = packet;
+    }
+}
+
+std::optional<Packet> Recorder::findUndeliveredPacket() const {
+    if (!m_attempt || !m_attempt->lost || m_attempt->reached.contains(m_attempt->lost->to)) {
+        return std::nullopt;
+    }
+    return m_attempt->lost;
 }
 
 void Recorder::onMessageSent(const sim::MessageView& message) {
@@ -109,6 +144,7 @@ bool Recorder::isBetweenPeriods(const HostLog& log) const {
 }
 
 void Recorder::onFaultApplied(base::Instant now, const sim::Fault& fault) {
+    m_attempt = Attempt{fault, now};
     if (const auto* broadcast = std::get_if<sim::BroadcastText>(&fault)) {
         m_spreads.handleBroadcast(*broadcast);
     } else if (const auto* send = std::get_if<sim::SendText>(&fault); send && !send->reliable) {

@@ -41,8 +41,19 @@ public:
     const std::deque<Decision>& decisions(HostId host) const { return findLog(host).decisions; }
     const std::optional<Probe>& latestProbe(HostId host) const { return findLog(host).probe; }
     const SpreadTracker& spreads() const { return m_spreads; }
+    /// Returns the last lost packet of the latest action, if that action is a join, a message or a
+    /// broadcast, and none of its packets has reached the same node.
+    std::optional<Packet> findUndeliveredPacket() const;
 
 private:
+    /// The latest action, and the results of its packets.
+    struct Attempt {
+        sim::Fault fault;
+        base::Instant start;
+        std::set<HostId> reached = {};
+        std::optional<Packet> lost = {};
+    };
+
     struct HostLog {
         std::optional<Probe> probe = {};
         std::optional<Probe> previousProbe = {};
@@ -60,6 +71,7 @@ private:
 
     /// Returns null for a message that is not between two nodes.
     Packet* addPacket(const sim::MessageView& message);
+    void trackDelivery(const Packet& packet);
     void trackProbe(Packet& packet);
     void addDecision(HostId host, const swim::Event& event, std::optional<std::uint32_t> helpers);
     const HostLog& findLog(HostId host) const;
@@ -69,6 +81,7 @@ private:
 
     sim::Cluster& m_cluster;
     std::vector<Packet> m_packets;
+    std::optional<Attempt> m_attempt;
     std::uint64_t m_lastPacketId = 0;
     /// All keys, in the order in which they appeared.
     std::vector<base::Bytes> m_keys;

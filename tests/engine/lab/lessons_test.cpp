@@ -267,6 +267,38 @@ TEST_P(CourseLesson, PlayerRejectsAWrongChoiceAndThenPlaysTheSolution) {
     }
 }
 
+TEST_P(CourseLesson, PictureKeepsTheLostPacketOfABlockedAction) {
+    const std::string name = GetParam().stem().string();
+    if (name != "10-broadcasts" && name != "13-partitions") {
+        return;
+    }
+    const bool isJoin = name == "13-partitions";
+    Player player;
+    player.openLesson(lesson);
+    const auto showsLossTo = [&player](HostId host) {
+        const Scene& scene = player.playback().scene();
+        return std::ranges::any_of(scene.focus, [&](std::uint64_t id) {
+            const Packet& packet = *scene.findPacket(id);
+            return packet.to == host && packet.lostAt && *packet.lostAt <= scene.at;
+        });
+    };
+    for (const base::Duration delay : kDelays) {
+        player.showExercise();
+        player.playback().seek(exerciseStart() + delay);
+        while (player.playback().isSeeking()) {
+            player.tick({});
+        }
+        // "Join n4 through n1" before "Heal", and "Broadcast".
+        ASSERT_TRUE(player.choose(isJoin ? 0 : 2));
+        player.playback().seek(player.playback().scene().at + std::chrono::milliseconds(3300));
+        EXPECT_TRUE(showsLossTo(isJoin ? 1 : 2)) << delay.count();
+        if (isJoin) {
+            ASSERT_TRUE(player.choose(2));
+            EXPECT_FALSE(showsLossTo(1));
+        }
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(Demos, CourseLesson, testing::ValuesIn(lessonFiles()),
                          [](const auto& file) {
                              std::string name = file.param.stem().string();
