@@ -15076,8 +15076,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>在原地址重新启动节点</translation>
         </message>
     <message>
-            <source>End the partition and the packet loss, and resume frozen nodes</source>
-            <translation>结束分区和丢包，并恢复被冻结的节点</translation>
+            <source>End all faults, and restart killed nodes</source>
+            <translation>结束所有故障，并重启被终止的节点</translation>
         </message>
     <message>
             <source>Copy join address %1</source>

@@ -53,13 +53,18 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
     m_menu->setToolTipsVisible(true);
     m_healButton->setText(tr("Heal"));
     m_healButton->setAccessibleName(m_healButton->text());
-    m_healButton->setToolTip(tr("End the partition and the packet loss, and resume frozen nodes"));
+    m_healButton->setToolTip(tr("End all faults, and restart killed nodes"));
     widgets.pages->nodes().addTool(m_healButton);
     setTabOrderFromLayout(*widgets.centralStack);
     connect(m_healButton, &QToolButton::clicked, this, [this] {
         // The button disappears, and Qt would pass the focus on as for the Tab key.
         m_widgets.demoButton->setFocus();
         cluster().heal();
+        for (const session::DemoNode& node : cluster().nodes()) {
+            if (node.state == NodeState::Killed) {
+                showResult(cluster().restart(node.name));
+            }
+        }
         markFaults();
     });
     connect(m_examples, &QMenu::aboutToShow, this, &DemoController::fillExamples);
@@ -220,10 +225,10 @@ void DemoController::addRestart(QMenu& menu, const session::DemoNode& node) {
 }
 
 bool DemoController::canHeal() const {
-    const auto hasCurableFault = [](const session::DemoNode& node) {
-        return node.state == NodeState::Lossy || node.state == NodeState::Frozen;
+    const auto hasFault = [](const session::DemoNode& node) {
+        return node.state != NodeState::Running;
     };
-    return cluster().isPartitioned() || std::ranges::any_of(cluster().nodes(), hasCurableFault);
+    return cluster().isPartitioned() || std::ranges::any_of(cluster().nodes(), hasFault);
 }
 
 void DemoController::addRelaySwitch() {

@@ -154,6 +154,17 @@ private Q_SLOTS:
         QVERIFY(!button("demoHeal").isVisible());
     }
 
+    void healRestartsAKilledNode() {
+        startDemo();
+        m_fixture->window->selectNode("web-1");
+        findItem("demoKill")->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("dead"), kTimeoutMs);
+        QVERIFY(button("demoHeal").isVisible());
+        button("demoHeal").click();
+        QVERIFY(!button("demoHeal").isVisible());
+        QTRY_COMPARE_WITH_TIMEOUT(shownState("web-1"), QString("alive"), kTimeoutMs);
+    }
+
     void namesBothSidesOfThePartitionInTheSameWay() {
         startDemo();
         m_fixture->action("actionShowMap").trigger();
