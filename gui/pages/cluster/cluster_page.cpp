@@ -175,6 +175,9 @@ void ClusterPage::resetView() {
 
 void ClusterPage::setProjectorMode(bool isOn) {
     m_isProjectorMode = isOn;
+    if (isOn) {
+        m_messages->composer().closeEditor();
+    }
     m_nodes->traits().filterBar->setFieldVisible(!isOn);
     updateViews();
 }

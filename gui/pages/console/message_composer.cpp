@@ -76,6 +76,9 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     makeSavedButton();
     makeForm();
     makeSendButtons();
+    // The height of a button without text does not follow the font.
+    onWidgetEvents(*m_showOptions, {QEvent::Resize},
+                   [this] { m_showSaved->setFixedHeight(m_showOptions->sizeHint().height()); });
     onWidgetEvents(m_editor->textEdit(), {QEvent::Resize, QEvent::FontChange},
                    [this] { refreshPlaceholder(); });
     m_lockReason = makeParagraph(this, QStringLiteral("composerLock"), FontRole::Body, "secondary");
@@ -230,6 +233,10 @@ void MessageComposer::saveMessage(const OutgoingMessage& message) {
         saved.recipients.append({RecipientEntry::Kind::Node, node.escaped()});
     }
     m_savedMenu->save(saved);
+}
+
+void MessageComposer::closeEditor() {
+    m_showOptions->setChecked(false);
 }
 
 bool MessageComposer::isExpanded() const {

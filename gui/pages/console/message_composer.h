@@ -68,6 +68,8 @@ public:
     /// Sets the current cluster, which decides whether a saved message loads with its recipients.
     void setRecipientScope(const RecipientScope& scope) { m_scope = scope; }
     void clearDraft();
+    /// Collapses the editor and hides its options. The draft is kept.
+    void closeEditor();
     void clearRecipients() { m_recipients->clear(); }
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);

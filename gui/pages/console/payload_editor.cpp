@@ -101,7 +101,9 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
     m_typeByte->setAccessibleName(label->text());
     m_typeByte->setPlaceholderText(tr("None"));
     m_typeByte->setToolTip(tr("A byte from 0 to 255 that precedes the payload"));
-    m_typeByte->setFixedWidth(scaled(kTypeByteWidth));
+    const auto fitTypeByte = [this] { m_typeByte->setFixedWidth(scaled(kTypeByteWidth)); };
+    fitTypeByte();
+    onWidgetEvents(*m_typeByte, {QEvent::FontChange}, fitTypeByte);
     // QIntValidator would let the user type 256 to 999.
     const QRegularExpression byteValue(QStringLiteral("25[0-5]|2[0-4][0-9]|1?[0-9]{0,2}"));
     m_typeByte->setValidator(new QRegularExpressionValidator(byteValue, m_typeByte));

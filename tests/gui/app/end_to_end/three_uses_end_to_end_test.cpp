@@ -230,8 +230,15 @@ private Q_SLOTS:
         m_app->find<QPlainTextEdit>("payloadText").clear();
         const auto& title = m_app->find<QWidget>("overviewTitle");
         const double size = title.font().pointSizeF();
+        auto& options = m_app->find<QPushButton>("payloadOptionsButton");
+        options.setChecked(true);
+        const auto& typeByte = m_app->find<QWidget>("payloadTypeByte");
+        const int typeByteWidth = typeByte.maximumWidth();
         m_app->action("actionProjector").trigger();
         m_app->advance();
+        QVERIFY(!options.isChecked());
+        QCOMPARE(typeByte.maximumWidth(), typeByteWidth * 3 / 2);
+        QCOMPARE(m_app->find<QWidget>("savedMessagesButton").height(), options.height());
         QCOMPARE(qRound(100 * title.font().pointSizeF() / size), 150);
         m_app->action("actionShowMap").trigger();
         const auto& console = m_app->window->findChild<ConsolePane*>()->table();
