@@ -21,8 +21,8 @@
 namespace swimscope::gui {
 namespace {
 
-/// In pixels at 100% zoom. The form wraps if less width remains for the payload and its format.
-constexpr int kMinPayloadRowWidth = 260;
+/// In pixels at 100% zoom. The form wraps if less width remains for the payload.
+constexpr int kMinPayloadWidth = 160;
 constexpr qsizetype kMaxRecalledPayloads = 100;
 
 QString labelRemedy(SendLock::Remedy remedy) {
@@ -165,7 +165,8 @@ void MessageComposer::updateWrapping() {
     // QComboBox caches the minimum width of its first items.
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
     const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
-    const bool fits = m_form->width() - addressWidth >= scaled(kMinPayloadRowWidth);
+    const int buttonWidth = m_showOptions->sizeHint().width() + m_showSaved->sizeHint().width();
+    const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
     m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
                                                            : QBoxLayout::TopToBottom);
 }

@@ -1,4 +1,5 @@
 #include <QAbstractButton>
+#include <QComboBox>
 #include <QLabel>
 #include <QPlainTextEdit>
 #include <QSplitter>
@@ -155,6 +156,24 @@ private Q_SLOTS:
         QTRY_VERIFY(countRows("messageTable") >= 6);
         QVERIFY(countRows("nodeTable") >= kDemoMembers);
         QCOMPARE(options.text(), "Options");
+    }
+
+    void aQueryLeavesWidthForItsPayload() {
+        WindowFixture app;
+        app.window->resize(1264, 720);
+        app.cluster.reset({.isSerf = true});
+        ConnectionSettings settings;
+        settings.mode = AccessMode::Join;
+        settings.name = "scope";
+        settings.seeds = {app.cluster.seed()};
+        QCOMPARE(app.window->startSession(settings), QString());
+        app.advance();
+        auto& delivery = *app.find<QWidget>("composerForm").findChild<QComboBox*>();
+        QVERIFY(delivery.findText("Query") >= 0);
+        delivery.setCurrentIndex(delivery.findText("Query"));
+        app.find<QAbstractButton>("payloadOptionsButton").click();
+        app.advance();
+        QCOMPARE_GE(app.find<QWidget>("payloadText").width(), 130);
     }
 
     void nothingMovesWhenANodeJoins() {
