@@ -102,8 +102,7 @@ base::Phrase summarizeRecipients(const MessageRecord& message) {
     if (message.isPending && counts.unknown == counts.total()) {
         return base::phrase("Sending");
     }
-    if (message.direction == MessageDirection::Incoming && message.transmissions.size() == 1) {
-        // The only copy is the one that the session has received.
+    if (isSentOnlyToSession(message)) {
         return {};
     }
     if (!message.isOutgoing() && message.transmissions.size() == 1) {
@@ -297,6 +296,15 @@ base::Phrase formatCopies(const MessageRecord& message) {
 bool isRelayedUnseen(const MessageRecord& message) {
     const bool isOwnBroadcast = message.isOutgoing() && message.delivery == Delivery::Broadcast;
     return isOwnBroadcast && message.counts.confirmed > 0 && message.transmissions.empty();
+}
+
+bool isSentOnlyToSession(const MessageRecord& message) {
+    if (message.direction != MessageDirection::Incoming || message.transmissions.empty()) {
+        return false;
+    }
+    const std::string& first = message.transmissions.front().to;
+    return std::ranges::all_of(message.transmissions,
+                               [&first](const Transmission& copy) { return copy.to == first; });
 }
 
 std::vector<base::Phrase> listMessageCaveats(const MessageRecord& message) {

@@ -259,6 +259,8 @@ base::Phrase formatCopies(const MessageRecord& message);
 /// Returns true if peers relay the session's broadcast along paths that the session cannot see. A
 /// node without evidence has then probably received it.
 bool isRelayedUnseen(const MessageRecord& message);
+/// Returns true for a received message of which no copy was seen on its way to another node.
+bool isSentOnlyToSession(const MessageRecord& message);
 /// Returns what the record's lists omit or cannot show, as sentences without periods.
 std::vector<base::Phrase> listMessageCaveats(const MessageRecord& message);
 /// Returns "Confirmed", "Sent", "Failed" or "Unknown".

@@ -10063,6 +10063,10 @@
             <source>Sent, but possibly not read</source>
             <translation>已发送，但可能未被读取</translation>
         </message>
+    <message>
+            <source>other nodes list it as alive, but the local node does not list it</source>
+            <translation>其他节点将其列为存活，但本地节点的成员列表中没有它</translation>
+        </message>
 </context>
 <context>
     <name>CommandLine</name>

@@ -92,6 +92,15 @@ events::MessageRequest toMessageRequest(const SendCommand& send,
             .contentType = send.contentType};
 }
 
+/// Explains why the local node cannot send to a node that only other sources list.
+base::Phrase describeUnlistedNode(diagnosis::MemberState state) {
+    if (state == diagnosis::MemberState::Alive) {
+        return base::phrase("other nodes list it as alive, but the local node does not list it");
+    }
+    return base::phrase("the node is {0} and not in the local node's member list",
+                        base::verbatim(diagnosis::memberStateName(state)));
+}
+
 }  // namespace
 
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
@@ -322,9 +331,7 @@ void CommandRunner::operator()(const SendCommand& send) {
     const diagnosis::MemberStatus* listed = m_monitor.status().find(send.node);
     if (recipients.empty() && listed != nullptr) {
         // Another process may have the node's former address by now.
-        const char* state = diagnosis::memberStateName(listed->nodeVerdict().state());
-        const base::Phrase cause = base::phrase(
-            "the node is {0} and not in the local node's member list", base::verbatim(state));
+        const base::Phrase cause = describeUnlistedNode(listed->nodeVerdict().state());
         m_outbox.report(swim::Event(
             swim::CommandResult{.id = m_id,
                                 .ok = false,

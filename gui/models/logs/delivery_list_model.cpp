@@ -39,9 +39,7 @@ private:
 
 DeliveryRows listRecipientRows(const events::MessageRecord& message, const ConsoleModel& console) {
     using Status = events::RecipientStatus;
-    if (message.direction == events::MessageDirection::Incoming &&
-        message.transmissions.size() == 1) {
-        // The only recipient is the local node.
+    if (events::isSentOnlyToSession(message)) {
         return {};
     }
     std::vector<events::Transmission> firstCopies;

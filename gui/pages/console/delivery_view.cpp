@@ -127,8 +127,6 @@ DeliveryView::DeliveryView(QWidget* action, QWidget* parent) : QWidget(parent) {
     QLabel* heading =
         makeLabel(this, QStringLiteral("deliveryHeading"), FontRole::SmallStrong, "secondary");
     heading->setText(tr("Delivery"));
-    // Free height belongs below the list.
-    heading->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_reach = new WrappingLabel(this, QStringLiteral("deliveryReach"), FontRole::Title);
     m_bar = makeWidget<DeliveryBar>(this, QStringLiteral("deliveryBar"));
     setScaledHeight(*m_bar, kDeliveryBarHeight);
@@ -150,9 +148,10 @@ DeliveryView::DeliveryView(QWidget* action, QWidget* parent) : QWidget(parent) {
     m_list->horizontalHeader()->hide();
     m_list->verticalHeader()->hide();
     m_list->verticalHeader()->setMinimumSectionSize(1);
-    makeColumnLayout(
+    QBoxLayout* column = makeColumnLayout(
         this, {heading, m_reach, m_bar, m_result, m_caveats, {action, 0, Qt::AlignLeft}, m_list},
         {.spacing = 6});
+    column->addStretch(0);
     connect(m_model, &QAbstractItemModel::modelReset, this, &DeliveryView::fitListHeight);
     connect(&Zoom::instance(), &Zoom::changed, this, &DeliveryView::fitListHeight);
     onWidgetEvents(*this, {QEvent::Resize}, [this] { fitListHeight(); });

@@ -260,6 +260,19 @@ TEST_F(DemoClusterTest, DirectMessageGetsOneEcho) {
     EXPECT_EQ(collectEchoes(SendCommand{"db-1", payload(large)}, large, receiver), receiver);
 }
 
+TEST_F(DemoClusterTest, EqualEchoesAreNotDescribedAsSent) {
+    ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
+    for (const char* node : {"db-1", "web-1"}) {
+        session->submit(SendCommand{node, payload("hello")});
+    }
+    const auto* echoes = session->awaitEvent<events::MessageRecord>([](const auto& message) {
+        return !message.isOutgoing() && base::asText(*message.payload) == "echo: hello" &&
+               message.transmissions.size() == 2;
+    });
+    ASSERT_TRUE(echoes);
+    EXPECT_EQ(events::formatMessageResult(*echoes).english(), "");
+}
+
 TEST_F(DemoClusterTest, EachTcpMessageHasItsOwnPacket) {
     ASSERT_NO_FATAL_FAILURE(startWithLanTiming());
     std::vector<std::uint64_t> sent;

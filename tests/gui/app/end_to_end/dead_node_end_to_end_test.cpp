@@ -2,8 +2,10 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
+#include <QTableView>
 
 #include "gui/pages/console/recipient_field.h"
+#include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -66,14 +68,13 @@ private Q_SLOTS:
         app.find<QPlainTextEdit>("payloadText").setPlainText("hello");
         app.find<QAbstractButton>("sendButton").click();
         app.advance();
-        const QAbstractItemModel& console = app.bridge->console();
+        const ConsoleModel& console = app.bridge->console();
+        QCOMPARE(listMessages(console, ConsoleRow::Note), QStringList{"Sent to 1 of 2, 1 failed"});
+        const QAbstractItemModel& results = *app.find<QTableView>("deliveryList").model();
         QString text;
-        for (int row = 0; row < console.rowCount(); ++row) {
-            for (int column = 0; column < console.columnCount(); ++column) {
-                text += console.index(row, column).data().toString() + u' ';
-            }
+        for (int row = 0; row < results.rowCount(); ++row) {
+            text += results.index(row, 0).data().toString() + u' ';
         }
-        QVERIFY2(text.contains("1 of 2"), qPrintable(text));
         QVERIFY2(text.contains("the node is dead"), qPrintable(text));
     }
 };
