@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "engine/app_protocols/member_role.h"
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/status/cluster_status.h"
 
@@ -42,6 +43,9 @@ IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::strin
 
 ClusterNodes::ClusterNodes(std::span<const diagnosis::SavedMember> saved) {
     for (const diagnosis::SavedMember& member : saved) {
+        if (diagnosis::isSwimscopeNode(member)) {
+            continue;
+        }
         m_nodes[member.name] = {.address = member.address,
                                 .isRunning = !hasStopped(member.verdict),
                                 .hadLeft = member.verdict == diagnosis::Verdict::Left};

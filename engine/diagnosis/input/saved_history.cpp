@@ -1,5 +1,9 @@
 #include "engine/diagnosis/input/saved_history.h"
 
+#include <algorithm>
+#include <utility>
+
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/status/cluster_status.h"
 
 namespace swimscope::diagnosis {
@@ -8,15 +12,16 @@ HistoryRestored saveHistory(const ClusterStatus& status, base::WallTime wallTime
     const auto toWallTime = [&](base::Instant instant) { return wallTime + (instant - status.at); };
     HistoryRestored history;
     for (const MemberStatus& member : status.members) {
-        if (member.isSwimscopeNode()) {
-            continue;
-        }
         const auto successor = status.successors.find(member.name());
-        history.members.push_back({std::string(member.name()), member.address(), member.verdict(),
-                                   toWallTime(member.verdictSince()), member.isStartTimeEstimated(),
-                                   base::toBytes(member.identity()->meta()),
-                                   member.isAcknowledged(),
-                                   successor == status.successors.end() ? "" : successor->second});
+        if (auto saved =
+                saveMember(member, toWallTime(member.verdictSince()),
+                           successor == status.successors.end() ? "" : successor->second)) {
+            history.members.push_back(*std::move(saved));
+        }
+    }
+    // A session that has not reached the cluster has no members to restore.
+    if (std::ranges::all_of(status.members, &MemberStatus::isSwimscopeNode)) {
+        history.members.clear();
     }
     for (const Finding& finding : status.findings) {
         history.findings.push_back({finding, toWallTime(finding.since), wallTime});

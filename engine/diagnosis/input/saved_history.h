@@ -7,7 +7,7 @@
 namespace swimscope::diagnosis {
 
 /// Returns the members and unresolved findings of `status`, for an analyzer that continues from it.
-/// `wallTime` corresponds to ClusterStatus::at. Omits the nodes that Swimscope itself runs.
+/// `wallTime` corresponds to ClusterStatus::at. See saveMember() for the nodes of Swimscope.
 HistoryRestored saveHistory(const ClusterStatus& status, base::WallTime wallTime);
 
 /// Converts the times of `history` to a clock that is ahead by `lead`.

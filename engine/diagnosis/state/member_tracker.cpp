@@ -164,12 +164,24 @@ void MemberTracker::syncRows(const MemberNames& names) {
 
 void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
     for (MemberStatus& status : std::exchange(m_restored, {})) {
-        if (const auto row = matrix.findMember(status.name())) {
-            m_tracking[*row] = base::Ref<TrackingState>::make();
-            m_tracking[*row].edit().acknowledged = status.isAcknowledged();
-            m_tracking[*row].edit().isOnlyRestored = true;
-            setStatus(*row, std::move(status));
+        const auto row = matrix.findMember(status.name());
+        if (!row) {
+            // A member list that arrives later may still have the entry of an earlier local node.
+            if (status.isSwimscopeNode()) {
+                m_restored.push_back(std::move(status));
+            }
+            continue;
         }
+        const poller::ViewRow* entry = matrix.newestEntry(*row);
+        const bool isAtOtherAddress = entry && entry->identity->address() != status.address();
+        if (status.isSwimscopeNode() && isAtOtherAddress) {
+            // Another node has taken the name.
+            continue;
+        }
+        m_tracking[*row] = base::Ref<TrackingState>::make();
+        m_tracking[*row].edit().acknowledged = status.isAcknowledged();
+        m_tracking[*row].edit().isOnlyRestored = true;
+        setStatus(*row, std::move(status));
     }
 }
 

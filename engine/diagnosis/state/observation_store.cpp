@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -280,6 +281,14 @@ struct InputVisitor {
             // removal.
             saved.isStartTimeEstimated =
                 wasAlive || member.verdict == Verdict::Left || member.isStartTimeEstimated;
+            if (isSwimscopeNode(member)) {
+                // The marker was not the node's metadata. The cluster's entry adds the row.
+                saved.isSwimscopeNode = true;
+                saved.wasEverListed = false;
+                store.tracker.restore({wire::Identity::create(member.name, member.address, {}, {}),
+                                       std::move(saved)});
+                continue;
+            }
             store.tracker.restore(
                 {wire::Identity::create(member.name, member.address, member.meta, {}),
                  std::move(saved)});

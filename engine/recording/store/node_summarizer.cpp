@@ -6,6 +6,7 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/base/redactor.h"
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/limits.h"
 #include "engine/recording/store/schema.h"
@@ -134,19 +135,17 @@ void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatu
         return;
     }
     const auto successor = m_successors.find(member.name());
-    const diagnosis::SavedMember saved{
-        std::string(member.name()),
-        *address,
-        member.verdict(),
-        subtractAge(now, m_instant - member.verdictSince()),
-        member.isStartTimeEstimated(),
-        base::toBytes(member.identity()->meta()),
-        member.isAcknowledged(),
-        successor == m_successors.end() ? std::string() : successor->second};
+    std::optional<diagnosis::SavedMember> saved =
+        diagnosis::saveMember(member, subtractAge(now, m_instant - member.verdictSince()),
+                              successor == m_successors.end() ? std::string() : successor->second);
+    Value data;
     // A masked name would be restored as another node.
-    const bool canRestore = !member.isSwimscopeNode() && !base::containsKnownKey(member.name());
-    m_batch.push_back({"UPDATE nodes SET data = ? WHERE name = ?",
-                       {canRestore ? encodeMember(saved) : Value(), member.name()}});
+    if (saved && !base::containsKnownKey(member.name())) {
+        saved->address = *address;
+        data = encodeMember(*saved);
+    }
+    m_batch.push_back(
+        {"UPDATE nodes SET data = ? WHERE name = ?", {std::move(data), member.name()}});
 }
 
 void NodeSummarizer::openInterval(base::WallTime now, std::string_view node, MemberState state) {

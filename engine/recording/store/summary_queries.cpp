@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/leader_table.h"
@@ -248,6 +249,18 @@ void markUnresolved(diagnosis::Finding& finding) {
     finding.endMargin = {};
 }
 
+/// Returns all saved nodes, including those that Swimscope ran.
+std::vector<diagnosis::SavedMember> querySavedMembers(Database& database) {
+    std::vector<diagnosis::SavedMember> members;
+    database.run("SELECT data FROM nodes WHERE length(data) > 0 ORDER BY name LIMIT ?",
+                 {diagnosis::kMaxTracked}, [&](const Row& row) {
+                     if (auto member = decodeMember(row.blob(0))) {
+                         members.push_back(*std::move(member));
+                     }
+                 });
+    return members;
+}
+
 /// Removes the findings that concern another cluster than that of the saved nodes.
 void removeForeignFindings(Database& database, diagnosis::HistoryRestored& history) {
     std::set<std::string_view> saved;
@@ -303,27 +316,36 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
 }
 
 std::vector<diagnosis::SavedMember> querySavedNodes(Database& database) {
-    std::vector<diagnosis::SavedMember> members;
-    database.run("SELECT data FROM nodes WHERE length(data) > 0 ORDER BY name LIMIT ?",
-                 {diagnosis::kMaxTracked}, [&](const Row& row) {
-                     if (auto member = decodeMember(row.blob(0))) {
-                         members.push_back(*std::move(member));
-                     }
-                 });
+    std::vector<diagnosis::SavedMember> members = querySavedMembers(database);
+    std::erase_if(members, [](const auto& member) { return diagnosis::isSwimscopeNode(member); });
     return members;
 }
 
 diagnosis::HistoryRestored queryLastState(Database& database) {
     diagnosis::HistoryRestored history;
-    history.members = querySavedNodes(database);
+    history.members = querySavedMembers(database);
+    std::set<std::string> clusterNodes;
+    for (const diagnosis::SavedMember& member : history.members) {
+        if (!diagnosis::isSwimscopeNode(member)) {
+            clusterNodes.insert(member.name);
+        }
+    }
+    if (clusterNodes.empty()) {
+        history.members.clear();
+    }
     history.requiresEncryption = queryConnection(database).requiresEncryption;
     // Later periods belong to sessions that did not reach the cluster, and so restored nothing.
     const base::WallTime observedUntil = queryObservedUntil(database);
-    base::WallTime end;
+    std::optional<base::WallTime> lastState;
     database.run(
-        "SELECT coalesce(max(coalesce(until_ms, ?1)), ?1) FROM node_states "
-        "WHERE node IN (SELECT name FROM nodes WHERE length(data) > 0)",
-        {observedUntil}, [&](const Row& row) { end = row.time(0); });
+        "SELECT node, max(coalesce(until_ms, ?)) FROM node_states "
+        "WHERE node IN (SELECT name FROM nodes WHERE length(data) > 0) GROUP BY node",
+        {observedUntil}, [&](const Row& row) {
+            if (clusterNodes.contains(std::string(row.text(0)))) {
+                lastState = std::max(lastState.value_or(row.time(1)), row.time(1));
+            }
+        });
+    const base::WallTime end = lastState.value_or(observedUntil);
     database.run(
         "SELECT from_ms, data FROM findings "
         "WHERE NOT is_resolved AND coalesce(until_ms, ?) = ? LIMIT ?",

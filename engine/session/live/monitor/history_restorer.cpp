@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/diagnosis/input/saved_member.h"
 #include "engine/recording/history_lookup.h"
 #include "engine/session/limits.h"
 
@@ -20,6 +21,9 @@ std::map<std::string, base::Endpoint> selectNodesToPoll(const diagnosis::History
     std::map<std::string, base::Endpoint> nodes;
     for (const bool wasAlive : {true, false}) {
         for (const diagnosis::SavedMember& member : history.members) {
+            if (diagnosis::isSwimscopeNode(member)) {
+                continue;
+            }
             const bool isGone = member.verdict == diagnosis::Verdict::Left ||
                                 !member.successor.empty() || member.address.ip.empty();
             const bool isListed = view != nullptr && view->find(member.name) != nullptr;
@@ -164,7 +168,8 @@ bool HistoryRestorer::pollRestoredNodes(const diagnosis::HistoryRestored& histor
     }
     poller::SavedNodes saved;
     for (const diagnosis::SavedMember& member : history.members) {
-        if (!member.address.ip.empty() && !isSeed(member.address)) {
+        if (!member.address.ip.empty() && !isSeed(member.address) &&
+            !diagnosis::isSwimscopeNode(member)) {
             saved.names.emplace(member.address, member.name);
         }
     }

@@ -24,7 +24,8 @@ public:
         std::filesystem::remove_all(folder);
     }
 
-    void connect(const std::vector<int>& seedHosts, AccessMode mode = AccessMode::Observe) {
+    void connect(const std::vector<int>& seedHosts, AccessMode mode = AccessMode::Observe,
+                 base::Duration duration = 30s) {
         disconnect();
         LiveSettings settings = laptop.settings;
         settings.mode = mode;
@@ -39,7 +40,7 @@ public:
         started.entrySink = &*m_writer;
         started.onRecord = [](const events::EventRecord&) {};
         ASSERT_TRUE(started.start(settings));
-        run(30s);
+        run(duration);
     }
     void disconnect() {
         if (m_writer) {
@@ -131,6 +132,94 @@ protected:
 };
 
 INSTANTIATE_TEST_SUITE_P(PlainAndSerf, HistorySeparation, testing::Bool());
+
+/// The local node has a custom name and raw metadata, so its entry does not identify Swimscope.
+class UnmarkedLocalNode : public HistorySeparation {
+protected:
+    void SetUp() override {
+        laptop.settings.meta = base::toBytes(std::string(R"({"role":"debug"})"));
+        connect({1}, AccessMode::Join);
+        ASSERT_TRUE(find(1)->listsAsAlive("laptop"));
+    }
+    void leave() {
+        host().submit(SetModeCommand{AccessMode::Observe});
+        run(10s);
+        ASSERT_FALSE(find(1)->listsAsAlive("laptop"));
+    }
+    /// Starts a session with the saved history, and returns after its first poll rounds.
+    void reconnect() { connect({1}, AccessMode::Observe, 8s); }
+    /// Ignores the other nodes, whose frequent announcements are reported as flapping.
+    void expectNoOutage() {
+        for (const diagnosis::Finding& finding : host().status().findings) {
+            if (finding.cause != diagnosis::CauseCode::StaleSelfEntry) {
+                EXPECT_EQ(std::ranges::count(finding.nodes, "laptop"), 0) << finding.text.english();
+            }
+        }
+    }
+};
+
+INSTANTIATE_TEST_SUITE_P(PlainAndSerf, UnmarkedLocalNode, testing::Bool());
+
+TEST_P(UnmarkedLocalNode, LeaveIsNoOutageInLaterSessions) {
+    leave();
+    for (int session = 0; session < 2; ++session) {
+        reconnect();
+        EXPECT_EQ(listFindings(), Texts());
+    }
+}
+
+// Peers list the node as dead, as memberlist 0.1 does after every leave.
+TEST_P(UnmarkedLocalNode, UnreceivedLeaveIsNoOutageInLaterSessions) {
+    host().setCutOff(true);
+    host().submit(SetModeCommand{AccessMode::Observe});
+    run(15s);
+    host().setCutOff(false);
+    run(5s);
+    reconnect();
+    ASSERT_TRUE(hasFinding(diagnosis::CauseCode::StaleSelfEntry));
+    expectNoOutage();
+    run(3min);
+    expectNoOutage();
+}
+
+TEST_P(UnmarkedLocalNode, KilledProgramIsNoOutageInLaterSessions) {
+    for (int session = 0; session < 3; ++session) {
+        reconnect();
+        const diagnosis::MemberStatus* member = host().status().find("laptop");
+        ASSERT_TRUE(member);
+        EXPECT_TRUE(member->isSwimscopeNode());
+    }
+    expectNoOutage();
+    run(2min);
+    expectNoOutage();
+}
+
+TEST_P(UnmarkedLocalNode, ReapedEntryIsNotRestored) {
+    leave();
+    disconnect();
+    run(3min);
+    reconnect();
+    EXPECT_EQ(listFindings(), Texts());
+    EXPECT_EQ(host().status().counts.dead, 0U);
+}
+
+TEST_P(UnmarkedLocalNode, NodeThatTakesTheNameIsMonitored) {
+    leave();
+    disconnect();
+    run(70s);
+    ClusterAgent& successor = start(5, 'a', "laptop");
+    run(10s);
+    successor.stop();
+    reconnect();
+    run(1min);
+    const diagnosis::MemberStatus* member = host().status().find("laptop");
+    ASSERT_TRUE(member);
+    EXPECT_FALSE(member->isSwimscopeNode());
+    EXPECT_EQ(member->verdict(), diagnosis::Verdict::Dead);
+    EXPECT_TRUE(std::ranges::any_of(listFindings(), [](const std::string& title) {
+        return title.starts_with("Node ") && title.find("laptop") != std::string::npos;
+    })) << testing::PrintToString(listFindings());
+}
 
 TEST_P(HistorySeparation, MovedNodeIsNeitherAPartitionNorDown) {
     connect({1});
