@@ -34,6 +34,9 @@ QString MessageDraft::error() const {
         return tr("Too many recipients: %1 (maximum %2).")
             .arg(TextFormat::number(message.nodes.size()), TextFormat::number(kMaxRecipients));
     }
+    if (message.delivery == events::Delivery::Query && !context.usesSerfProtocol()) {
+        return translatePhrase(base::phrase("Cannot send: queries require a Serf cluster."));
+    }
     if (payloadError) {
         return *payloadError;
     }

@@ -56,6 +56,15 @@ bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
     return peer.acceptsAnyPayload() || !peer.product->traits().usesSerfProtocol();
 }
 
+QStandardItem& addDeliveryItem(QComboBox& list, events::Delivery method, const QString& name,
+                               const QString& toolTip) {
+    auto* item = new QStandardItem(name);
+    item->setData(static_cast<int>(method), Qt::UserRole);
+    item->setToolTip(toolTip);
+    qobject_cast<QStandardItemModel*>(list.model())->appendRow(item);
+    return *item;
+}
+
 }  // namespace
 
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
@@ -286,8 +295,7 @@ void MessageComposer::setTarget(const NodeName& node) {
 }
 
 void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
-    const bool hasChosenRecipients = !m_isRecipientSuggested && !m_recipients->isEmpty();
-    if (hasChosenRecipients || hasDraftInput(draft())) {
+    if (hasChosenRecipients() || hasDraftInput(draft())) {
         return;
     }
     m_recipients->clear();
@@ -326,7 +334,12 @@ void MessageComposer::replaceDraft(const OutgoingMessage& message,
 
 void MessageComposer::setDestination(const OutgoingMessage& message) {
     setDelivery(message.delivery);
-    m_recipients->setRecipients(message.nodes);
+    if (message.tags.empty()) {
+        m_recipients->setRecipients(message.nodes);
+    } else {
+        // The form has no tag filter for a query, and without it the query would reach more nodes.
+        m_recipients->clear();
+    }
     m_serfFields->load(message);
     m_envelopeChoice = message.envelope;
 }
@@ -340,7 +353,12 @@ void MessageComposer::expandForPayload(const QByteArray& payload) {
 
 void MessageComposer::editMessage(const OutgoingMessage& message) {
     expandForPayload(message.payload);
-    setMessage(message);
+    if (isDirectDelivery(message.delivery) && message.nodes.isEmpty()) {
+        // An unknown sender must not become all nodes.
+        replaceDraft(message, QList<RecipientEntry>());
+    } else {
+        setMessage(message);
+    }
 }
 
 void MessageComposer::clearDraft() {
@@ -385,9 +403,27 @@ void MessageComposer::setDelivery(events::Delivery method) {
     if (method == events::Delivery::Broadcast && m_context.usesSerfProtocol()) {
         method = events::Delivery::UserEvent;
     }
-    if (m_listedDeliveries.contains(method)) {
-        m_delivery->setCurrentIndex(m_delivery->findData(static_cast<int>(method)));
+    const QSignalBlocker blocker(m_delivery);
+    const QList<events::Delivery> offered = offeredDeliveries();
+    // The nodes can change while the list is open.
+    if (m_listedDeliveries != offered) {
+        m_listedDeliveries = offered;
+        m_delivery->clear();
+        for (const events::Delivery listed : offered) {
+            addDeliveryItem(*m_delivery, listed, deliveryName(listed), describeDelivery(listed));
+        }
+        if (!offered.contains(events::Delivery::Reliable)) {
+            addDeliveryItem(
+                *m_delivery, events::Delivery::Reliable, deliveryName(events::Delivery::Reliable),
+                tr("Not available: the agents parse every direct message as a Serf message."))
+                .setEnabled(false);
+        }
     }
+    if (m_delivery->findData(static_cast<int>(method)) < 0) {
+        addDeliveryItem(*m_delivery, method, deliveryName(method), {}).setEnabled(false);
+    }
+    m_delivery->setCurrentIndex(m_delivery->findData(static_cast<int>(method)));
+    refresh();
 }
 
 QList<events::Delivery> MessageComposer::offeredDeliveries() const {
@@ -422,28 +458,14 @@ bool MessageComposer::usesEnvelope() const {
 
 void MessageComposer::selectOfferedDelivery(bool isReset) {
     const QList<events::Delivery> offered = offeredDeliveries();
-    const events::Delivery selected = isReset ? offered.first() : delivery();
-    const QSignalBlocker blocker(m_delivery);
-    // The nodes can change while the list is open.
-    if (m_listedDeliveries != offered) {
-        m_listedDeliveries = offered;
-        m_delivery->clear();
-        for (const events::Delivery method : offered) {
-            m_delivery->addItem(deliveryName(method), static_cast<int>(method));
-            m_delivery->setItemData(m_delivery->count() - 1, describeDelivery(method),
-                                    Qt::ToolTipRole);
-        }
-        if (!offered.contains(events::Delivery::Reliable)) {
-            auto* item = new QStandardItem(deliveryName(events::Delivery::Reliable));
-            item->setData(static_cast<int>(events::Delivery::Reliable), Qt::UserRole);
-            item->setToolTip(
-                tr("Not available: the agents parse every direct message as a Serf message."));
-            item->setEnabled(false);
-            qobject_cast<QStandardItemModel*>(m_delivery->model())->appendRow(item);
-        }
-    }
-    setDelivery(selected);
-    refresh();
+    // Another method could reach more nodes, as a user event does in place of a query.
+    const bool hasDraft = hasDraftInput(draft()) || hasChosenRecipients();
+    const bool needsDefault = isReset || !offered.contains(delivery());
+    setDelivery(needsDefault && !hasDraft ? offered.first() : delivery());
+}
+
+bool MessageComposer::hasChosenRecipients() const {
+    return !m_isRecipientSuggested && !m_recipients->isEmpty();
 }
 
 MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {

@@ -120,6 +120,7 @@ private:
     void refreshPlaceholder();
     void updateWrapping();
     events::Delivery delivery() const;
+    /// Lists the offered methods and selects `method`, as a disabled item if it is not offered.
     void setDelivery(events::Delivery method);
     /// Returns the methods that some peer accepts, starting with the application's usual one.
     QList<events::Delivery> offeredDeliveries() const;
@@ -127,9 +128,10 @@ private:
     static QString describeDelivery(events::Delivery method);
     bool canUseEnvelope() const;
     bool usesEnvelope() const;
-    /// Lists the offered delivery methods. Selects the first one if `isReset` is set or the
-    /// selected method is not offered.
+    /// Selects the first offered method if `isReset` is set or the selected one is not offered. A
+    /// draft with input or with chosen recipients always keeps its method.
     void selectOfferedDelivery(bool isReset);
+    bool hasChosenRecipients() const;
     MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
     void sendDraft();

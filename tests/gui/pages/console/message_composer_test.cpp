@@ -50,7 +50,12 @@ class MessageComposerTest : public QObject {
     }
     QWidget& fields() { return *m_composer->findChild<QWidget*>("serfFields"); }
     QLineEdit& eventName() { return *m_composer->findChild<QLineEdit*>("eventName"); }
-    void useSerfLimits() { m_composer->setSendContext({findProduct("serf")}); }
+    /// Detects Serf before the recipient is entered, so that the composer selects a user event.
+    void useSerfLimits() {
+        m_composer->clearRecipients();
+        m_composer->setSendContext({findProduct("serf")});
+        m_composer->findChild<RecipientField*>()->setRecipients({"db-1"});
+    }
     /// Returns the enabled delivery methods, with the selected one in brackets.
     QStringList offeredKinds() {
         QStringList kinds;
@@ -314,7 +319,7 @@ private Q_SLOTS:
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodes(
             {"agent"}, {{"agent", {.product = findProduct("nomad"), .isInServerPool = true}}});
-        QCOMPARE(offeredKinds(), QStringList{"[Query]"});
+        QCOMPARE(offeredKinds(), QStringList{"Query"});
     }
 
     void broadcastsByGossipOnly() {
@@ -537,7 +542,39 @@ private Q_SLOTS:
         const int row = delivery().findText("Reliable (TCP)");
         QVERIFY(delivery().itemData(row, Qt::ToolTipRole).toString().contains("Serf message"));
         m_composer->setMessage({{"agent"}, "x", Delivery::Reliable});
-        QCOMPARE(offeredKinds(), (QStringList{"[User event]", "Query"}));
+        QCOMPARE(offeredKinds(), (QStringList{"User event", "Query"}));
+        QCOMPARE(delivery().currentText(), "Reliable (TCP)");
+        QVERIFY(!sendButton().isEnabled());
+    }
+
+    void productDetectionKeepsTheMethodOfADraft() {
+        m_composer->setSendContext({findProduct("serf")});
+        m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("serf")}}});
+        QCOMPARE(delivery().currentText(), "Reliable (TCP)");
+
+        m_composer->setMessage({{"db-1"}, "x", Delivery::Query, "restart"});
+        m_composer->setSendContext({});
+        QCOMPARE(delivery().currentText(), "Query");
+        QVERIFY(!sendButton().isEnabled());
+    }
+
+    void undoRestoresAMethodThatIsNoLongerOffered() {
+        editor().setPlainText("direct");
+        m_composer->setSendContext({findProduct("serf")});
+        m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("serf")}}});
+        m_composer->setMessage({{}, "x", Delivery::UserEvent, "deploy"});
+        QTest::keySequence(&editor(), QKeySequence::Undo);
+        QCOMPARE(editor().toPlainText(), "direct");
+        QCOMPARE(delivery().currentText(), "Reliable (TCP)");
+    }
+
+    void loadsWithoutRecipientsIfTheFormCannotNameThem() {
+        m_composer->editMessage({.payload = "from an unknown sender"});
+        QCOMPARE(m_composer->validationError(), "Enter a recipient.");
+        useSerfLimits();
+        m_composer->setMessage(
+            {.delivery = Delivery::Query, .name = "restart", .tags = {{"rack", "r12"}}});
+        QCOMPARE(m_composer->validationError(), "Enter a recipient.");
     }
 
     void allOmitsDeadNodes() {
