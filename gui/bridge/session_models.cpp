@@ -12,6 +12,31 @@ constexpr std::size_t kDigestRecords = 10'000;
 constexpr std::size_t kDigestLinks = 100'000;
 constexpr std::size_t kDigestBytes = 32'000'000;
 
+app_protocols::UserEvent toUserEvent(const events::MessageRecord& message) {
+    app_protocols::UserEvent event{message.header->name, *message.payload, message.header->lamport};
+    event.historical = message.isHistorical;
+    return event;
+}
+
+session::UserEventDeduplicator collectUserEvents(const std::vector<events::FeedRecord>& records) {
+    session::UserEventDeduplicator userEvents;
+    for (const events::FeedRecord& record : records) {
+        const auto* message = record.as<events::MessageRecord>();
+        if (message == nullptr || message->delivery != events::Delivery::UserEvent) {
+            continue;
+        }
+        if (!message->isOutgoing()) {
+            app_protocols::UserEvent event = toUserEvent(*message);
+            // An event that has its own row must not be matched with a sent one.
+            event.historical = false;
+            userEvents.add(event);
+        } else if (message->error.empty()) {
+            userEvents.recordSent(message->header->name, *message->payload);
+        }
+    }
+    return userEvents;
+}
+
 }  // namespace
 
 SessionModels::SessionModels()
@@ -38,11 +63,14 @@ void SessionModels::reset(const events::Capabilities& capabilities, bool keepsMe
     console.clear();
     nodes.reset(m_capabilities);
     resetExceptConsole();
-    console.apply(m_earlierMessages.records());
+    const std::vector<events::FeedRecord> earlier = m_earlierMessages.records();
+    m_earlierEvents = collectUserEvents(earlier);
+    console.apply(earlier);
 }
 
 void SessionModels::discardEarlierMessages() {
     m_earlierMessages = {kDigestRecords, kDigestBytes};
+    m_earlierEvents = {};
     if (m_isLive) {
         console.clear();
         console.apply(m_digests.all.records());
@@ -64,7 +92,11 @@ void SessionModels::resetExceptConsole() {
     memberViews.clear();
 }
 
-void SessionModels::receive(const std::vector<events::FeedRecord>& records) {
+void SessionModels::receive(std::vector<events::FeedRecord> records) {
+    std::erase_if(records, [this](const events::FeedRecord& record) {
+        const auto* message = record.as<events::MessageRecord>();
+        return message && message->isHistorical && !m_earlierEvents.add(toUserEvent(*message));
+    });
     for (const events::FeedRecord& record : records) {
         if (m_capabilities.hasHistory) {
             addToDigests(record);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "engine/events/feed_digest.h"
+#include "engine/session/outbox/event_deduplicator.h"
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/member_views/member_views_model.h"
@@ -26,7 +27,8 @@ public:
     /// Discards all but the Console's rows, because the source has restarted its monotonic clock.
     void resetExceptConsole();
     /// Takes the next records of a session or a capture, and shows them unless a replay is open.
-    void receive(const std::vector<events::FeedRecord>& records);
+    /// Omits the user events that a join replays if reset() has kept their rows.
+    void receive(std::vector<events::FeedRecord> records);
     /// Applies `records` to all models. With `isReset`, they replace what the models show.
     void show(const std::vector<events::FeedRecord>& records, bool isReset);
     /// Starts a connectivity measurement of the live session.
@@ -64,6 +66,8 @@ private:
     Digests m_digests;
     /// The messages of earlier sessions with the same cluster. They are never recorded again.
     events::FeedDigest m_earlierMessages;
+    /// The Serf user events among m_earlierMessages.
+    session::UserEventDeduplicator m_earlierEvents;
     ClusterHeadline m_liveHeadline;
     bool m_isLive = true;
     bool m_hasEnded = false;

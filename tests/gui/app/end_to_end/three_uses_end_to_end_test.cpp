@@ -84,6 +84,12 @@ class ThreeUsesEndToEndTest : public QObject {
         m_app->advance();
         m_app->advance();
     }
+    void setMode(AccessMode mode) {
+        confirm("confirmDo", [this, mode] {
+            click(mode == AccessMode::Join ? "modeSwitch1" : "modeSwitch0");
+            m_app->advance();
+        });
+    }
     qsizetype countMessages(const char* text) const {
         return listMessages(bridge().console()).filter(text).size();
     }
@@ -339,6 +345,26 @@ private Q_SLOTS:
         QCOMPARE(recipients(), "");
         QCOMPARE(countMessages("hello"), 0);
         QVERIFY(pages().inspector().currentView().objectName() != nodeView);
+    }
+
+    void keepsADraftedQueryAcrossModesAndReconnections() {
+        m_app->close();
+        openWindow();
+        m_app->cluster.reset({.isSerf = true});
+        observe();
+        setMode(AccessMode::Join);
+        auto& delivery = m_app->find<QComboBox>("delivery");
+        delivery.setCurrentText("Query");
+        m_app->find<RecipientField>("recipientField").setRecipients({"db-1"});
+        m_app->find<QLineEdit>("eventName").setText("restart");
+        setMode(AccessMode::Observe);
+        setMode(AccessMode::Join);
+        confirm("confirmDo", [this] { m_app->action("actionDisconnect").trigger(); });
+        reconnect();
+        setMode(AccessMode::Join);
+        QCOMPARE(delivery.currentText(), "Query");
+        QCOMPARE(recipients(), "db-1");
+        QVERIFY(m_app->find<QAbstractButton>("sendButton").isEnabled());
     }
 };
 
