@@ -170,14 +170,25 @@ void SessionWriter::interrupt() {
     m_segment.clear();
 }
 
-void SessionWriter::add(Entry entry) {
+bool SessionWriter::isIgnored(const Entry& entry) {
     const events::JournalEntry* journal = findJournalEntry(entry);
-    if (journal && journal->isRoutine) {
+    return journal && journal->isRoutine && journal->kind != events::JournalKind::Suspected;
+}
+
+void SessionWriter::add(Entry entry) {
+    if (isIgnored(entry)) {
         return;
     }
+    const events::JournalEntry* journal = findJournalEntry(entry);
     const base::WallTime time = std::chrono::floor<std::chrono::milliseconds>(entry.wallTime);
     followClock(time);
     entry.wallTime = m_now;
+    if (journal && journal->isRoutine) {
+        if (m_store && m_encoder) {
+            m_store->summarize({0, entry.at, m_now, *journal});
+        }
+        return;
+    }
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
     if (journal || std::get_if<events::StatusUpdated>(event)) {
         m_journalStart = m_journalStart.value_or(m_now);

@@ -40,6 +40,9 @@ public:
     /// Adds an entry. The writer starts the segments by itself; see canFollowKeyframe(). A Keyframe
     /// starts one at once, and its context is ignored.
     void add(Entry entry) override;
+    /// Returns true if add() does nothing with `entry`, which is the case for a routine journal
+    /// entry. A suspicion in a mass failure is routine too, but the summary tables count it.
+    static bool isIgnored(const Entry& entry);
     /// Stores the entries added so far and applies the retention limits.
     void commit();
     /// Commits at the end of the session. Retries the file first if the recording is in memory.

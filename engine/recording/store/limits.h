@@ -34,7 +34,5 @@ inline constexpr std::int64_t kMaxRttBuckets = 720;
 
 /// Further pings in the same bucket are ignored.
 inline constexpr std::size_t kMaxBucketPings = 200'000;
-/// Maximum number of open suspicions that the writer deduplicates.
-inline constexpr std::size_t kMaxOpenSuspicions = 16'384;
 
 }  // namespace swimscope::recording::storage

@@ -311,7 +311,8 @@ void StoreWriter::append(base::BytesView entries) {
 void StoreWriter::summarize(const events::EventRecord& record) {
     const base::WallTime now = m_impl->advance(record.wallTime);
     m_impl->summarizer.add(now, record);
-    if (const auto* entry = std::get_if<events::JournalEntry>(&record.event)) {
+    const auto* entry = std::get_if<events::JournalEntry>(&record.event);
+    if (entry && !entry->isRoutine) {
         m_impl->journal.push_back(*entry);
         m_impl->journal.back().time = record.wallTime;
     }

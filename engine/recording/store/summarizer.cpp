@@ -28,8 +28,8 @@ void Summarizer::add(base::WallTime now, const events::EventRecord& record) {
         addStatus(now, record.instant, *updated->status);
     } else if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
         addChange(now, *change);
-    } else if (const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&record.event)) {
-        addSuspicion(now, *suspected);
+    } else if (const auto* entry = std::get_if<events::JournalEntry>(&record.event)) {
+        addJournalEntry(now, *entry);
     } else if (const auto* event = std::get_if<diagnosis::FindingEvent>(&record.event)) {
         // Open findings are taken from the status, because new evidence produces no event.
         if (event->kind == diagnosis::FindingEvent::Kind::Ended) {
@@ -85,20 +85,11 @@ void Summarizer::addChange(base::WallTime now, const diagnosis::Change& change) 
           change.node, toEnglishColumn(text), encodePhrase(text)}});
 }
 
-void Summarizer::addSuspicion(base::WallTime now, const diagnosis::SuspectedNode& suspected) {
-    if (suspected.suspicions.empty()) {
-        m_suspicions.erase(suspected.node);
-        return;
-    }
-    if (m_suspicions.size() >= kMaxOpenSuspicions) {
-        m_suspicions.clear();
-    }
-    const diagnosis::SuspicionRecord& first = suspected.suspicions.front();
-    const auto [known, isNew] = m_suspicions.emplace(suspected.node, first.incarnation);
-    if (isNew || known->second != first.incarnation) {
-        known->second = first.incarnation;
+void Summarizer::addJournalEntry(base::WallTime now, const events::JournalEntry& entry) {
+    // A verdict that only repeats the suspicion of another entry has the count zero.
+    if (entry.kind == events::JournalKind::Suspected && entry.count > 0) {
         m_batch.push_back(
-            {"INSERT INTO suspicions VALUES (?, ?, ?)", {now, suspected.node, first.suspecter}});
+            {"INSERT INTO suspicions VALUES (?, ?, ?)", {now, entry.node(), entry.from}});
     }
 }
 

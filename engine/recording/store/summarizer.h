@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -56,7 +55,7 @@ private:
     void addStatus(base::WallTime now, base::Instant instant,
                    const diagnosis::ClusterStatus& status);
     void addChange(base::WallTime now, const diagnosis::Change& change);
-    void addSuspicion(base::WallTime now, const diagnosis::SuspectedNode& suspected);
+    void addJournalEntry(base::WallTime now, const events::JournalEntry& entry);
     void endFinding(base::WallTime now, base::Instant instant, const diagnosis::Finding& finding);
     /// Inserts or revises a row. `until` is null unless the finding is resolved.
     void writeFinding(const OpenFinding& row, const Value& until);
@@ -67,8 +66,6 @@ private:
     ClusterNodes::Exceptions m_exceptions;
     std::optional<Period> m_period;
     std::optional<base::WallTime> m_continuedEnd;
-    /// The incarnation of each open suspicion. Confirmations by other nodes add no row.
-    std::map<std::string, std::uint32_t> m_suspicions;
 };
 
 }  // namespace swimscope::recording::storage

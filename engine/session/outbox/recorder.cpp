@@ -20,7 +20,7 @@ Recorder::~Recorder() {
 }
 
 void Recorder::add(recording::Entry entry) {
-    if (const auto* journal = recording::findJournalEntry(entry); journal && journal->isRoutine) {
+    if (recording::SessionWriter::isIgnored(entry)) {
         return;
     }
     const std::lock_guard lock(m_mutex);

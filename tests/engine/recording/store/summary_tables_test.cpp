@@ -271,25 +271,6 @@ TEST_F(SummaryTables, TruncationKeepsTheMostRecentEvents) {
     EXPECT_EQ(summary.events.at(0).node, "n2");
 }
 
-TEST_F(SummaryTables, ConfirmationsOfASuspicionAddNoRow) {
-    startSession();
-    const auto by = [](const char* suspecter, std::uint32_t incarnation) {
-        diagnosis::SuspicionRecord record;
-        record.suspecter = suspecter;
-        record.incarnation = incarnation;
-        return record;
-    };
-    emit(1s, diagnosis::SuspectedNode{"a", {by("b", 1)}});
-    emit(2s, diagnosis::SuspectedNode{"a", {by("b", 1), by("c", 1)}});
-    emit(3s, diagnosis::SuspectedNode{"a", {by("c", 2)}});
-    emit(4s, diagnosis::SuspectedNode{"a", {}});
-    commit(5s);
-    const auto suspicions = readAll().suspicions;
-    ASSERT_EQ(suspicions.size(), 2U);
-    EXPECT_EQ(suspicions[0].suspectedBy, "b");
-    EXPECT_EQ(suspicions[1].at, kStart + 3s);
-}
-
 TEST_F(SummaryTables, RollsUpPingsAndProbes) {
     startSession();
     emit(0s, makeStatus({makeMember("a"), makeMember("b")}));
