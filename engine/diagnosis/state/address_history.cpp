@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/diagnosis/limits.h"
+#include "engine/poller/doctor/check_analysis.h"
 
 namespace swimscope::diagnosis {
 
@@ -26,25 +27,46 @@ void AddressHistory::handleView(const poller::MemberView& view) {
     }
 }
 
-void AddressHistory::recordName(const poller::MemberView& view, const std::string& name) {
-    m_unidentified.erase(view.address);
-    if (!canTrack(m_periods, view.address)) {
-        return;
+AddressHistory::Period* AddressHistory::recordResponse(base::Instant at,
+                                                       const base::Endpoint& address,
+                                                       const std::string& name) {
+    m_unidentified.erase(address);
+    if (!canTrack(m_periods, address)) {
+        return nullptr;
     }
-    Periods& periods = m_periods[view.address];
+    Periods& periods = m_periods[address];
     if (periods.empty() || periods.back().name != name) {
         if (periods.size() >= kMaxAddressPeriods) {
             periods.erase(periods.begin());
         }
-        periods.push_back({name, view.receivedAt, view.receivedAt});
+        periods.push_back({name, at, at});
     }
-    periods.back().last = view.receivedAt;
-    const poller::ViewRow* selfRow = view.find(name);
-    periods.back().isAdvertised = selfRow && selfRow->identity->address() == view.address;
+    periods.back().last = at;
     periods.back().otherAddress.reset();
-    if (selfRow && !periods.back().isAdvertised) {
-        periods.back().otherAddress = selfRow->identity->address();
+    return &periods.back();
+}
+
+void AddressHistory::recordName(const poller::MemberView& view, const std::string& name) {
+    Period* period = recordResponse(view.receivedAt, view.address, name);
+    if (!period) {
+        return;
     }
+    const poller::ViewRow* selfRow = view.find(name);
+    period->isAdvertised = selfRow && selfRow->identity->address() == view.address;
+    if (selfRow && !period->isAdvertised) {
+        period->otherAddress = selfRow->identity->address();
+    }
+}
+
+bool AddressHistory::handleCheck(base::Instant now, const poller::EndpointCheckResult& check) {
+    // The user can run the other checks on a node of any cluster.
+    if (check.scope != poller::CheckScope::Protocol || !poller::isExpectedNodeConfirmed(check)) {
+        return false;
+    }
+    if (Period* period = recordResponse(now, check.address, check.expectedName)) {
+        period->isAdvertised = true;
+    }
+    return true;
 }
 
 void AddressHistory::handleGossip(base::Instant now, const poller::GossipReceived& gossip) {

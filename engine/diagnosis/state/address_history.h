@@ -54,6 +54,8 @@ public:
     using ByName = std::map<std::string, Value, std::less<>>;
 
     void handleView(const poller::MemberView& view);
+    /// Records the node that a protocol check has confirmed. Returns false if there is none.
+    bool handleCheck(base::Instant now, const poller::EndpointCheckResult& check);
     void handleGossip(base::Instant now, const poller::GossipReceived& gossip);
     void handleReverseProbe(base::Instant now, const poller::ReverseProbeReceived& probe);
     void prune(const PruneCriteria& criteria);
@@ -76,6 +78,9 @@ public:
 
 private:
     void recordName(const poller::MemberView& view, const std::string& name);
+    /// Returns the extended or new period, or null if too many addresses are tracked.
+    Period* recordResponse(base::Instant at, const base::Endpoint& address,
+                           const std::string& name);
 
     /// Each map has at most kMaxTracked entries.
     std::map<base::Endpoint, Periods> m_periods;

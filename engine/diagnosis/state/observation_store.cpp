@@ -70,7 +70,8 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const poller::EndpointChecked& event) {
-        return store.protocolChecks.handleCheck(event);
+        const bool isIdentified = store.names.handleCheck(now, *event.result);
+        return store.protocolChecks.handleCheck(event) || isIdentified;
     }
     bool operator()(const poller::PollProgress& event) {
         const auto summarize = [&cadence = store.cadence] {

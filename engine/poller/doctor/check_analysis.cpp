@@ -201,6 +201,12 @@ bool isOversized(const CheckResponse& response) {
     return response.reply == CheckReply::Truncated && response.detail == kOversizedDetail;
 }
 
+bool isExpectedNodeConfirmed(const EndpointCheckResult& result) {
+    const ListedMember* self = result.findMember(result.expectedName);
+    const bool hasAcked = result.namedPing.rtt && result.pingedName == result.expectedName;
+    return hasAcked && self && self->address.isSameAddress(result.address);
+}
+
 bool needsPingResults(const EndpointCheckResult& result) {
     const CheckResponse* first = result.find(CheckKind::AsConfigured);
     if (first == nullptr) {

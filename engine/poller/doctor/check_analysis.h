@@ -38,6 +38,9 @@ CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw
                                const wire::StreamMessage* done);
 /// Returns true if the response announces a state that memberlist rejects for its size.
 bool isOversized(const CheckResponse& response);
+/// Returns true if the expected node has acked a UDP ping for its name, and advertises the checked
+/// address. A node with several interfaces also acks at addresses that it does not advertise.
+bool isExpectedNodeConfirmed(const EndpointCheckResult& result);
 
 /// Returns the next request to try, or nullopt if the result is already conclusive.
 std::optional<CheckRequest> nextCheckRequest(const EndpointCheckResult& result);

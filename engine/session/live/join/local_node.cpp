@@ -358,6 +358,11 @@ void LocalNode::handleNodeEvent(base::Instant now, swim::Event event, bool isDef
     if (const auto* suspected = std::get_if<swim::NodeSuspected>(&event)) {
         m_monitor.polls().checkSuspect(std::string(suspected->member.name()));
     }
+    // JoinSupervisor handles a conflict over the local node's own name.
+    const auto* conflict = std::get_if<swim::NodeNameConflict>(&event);
+    if (conflict && conflict->existing.name() != m_setup.name) {
+        m_monitor.nameConflicts().handleConflict(now, *conflict);
+    }
     if (isAdmitted()) {
         m_monitor.analyzer().handle(now, event);
     }

@@ -110,6 +110,9 @@ void ClusterMonitor::tick(base::Instant now) {
     m_probes.tick(now);
     m_raft.tick(now);
     m_dispatcher.tick(now, status(), canDiagnoseOverUdp());
+    if (canDiagnoseOverUdp()) {
+        m_nameConflicts.tick(now);
+    }
 }
 
 void ClusterMonitor::close(base::Instant now) {
@@ -301,6 +304,7 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         }
     } else if (const auto* checked = std::get_if<poller::EndpointChecked>(&event)) {
         m_analyzer.handle(now, event);
+        m_nameConflicts.handleCheck(*checked);
         handleCheck(*checked, output);
     } else if (fetched) {
         handleFetch(now, std::move(event), output);

@@ -6,6 +6,7 @@
 
 #include "engine/session/live/monitor/history_restorer.h"
 #include "engine/session/live/monitor/join_input.h"
+#include "engine/session/live/monitor/name_conflict_checker.h"
 #include "engine/session/live/monitor/poll_schedule.h"
 #include "engine/session/live/monitor/probe_dispatcher.h"
 #include "engine/session/live/monitor/probe_schedule.h"
@@ -86,6 +87,7 @@ public:
     PollerHost& poller() { return m_poller; }
     PollSchedule& polls() { return m_polls; }
     const PollSchedule& polls() const { return m_polls; }
+    NameConflictChecker& nameConflicts() { return m_nameConflicts; }
     ProbeSchedule& probes() { return m_probes; }
     LiveAnalyzer& analyzer() { return m_analyzer; }
     const diagnosis::ClusterStatus& status() const { return m_analyzer.status(); }
@@ -134,6 +136,7 @@ private:
     ProbeSchedule m_probes;
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
+    NameConflictChecker m_nameConflicts{m_poller};
     RaftMonitor m_raft;
     /// The progress of the polls while HistoryRestorer::isAwaitingClient() is true.
     std::vector<poller::PollProgress> m_heldProgress;
