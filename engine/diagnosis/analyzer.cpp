@@ -326,6 +326,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     const Partitions& partitions = *groups;
     const std::optional<base::Instant> connectionLostSince = store.connectionLostSince(now);
     updatePeriods(now, connectionLostSince);
+    store.suspicions.discardOutlivedSuspicions(snapshot);
     store.suspicions.updateMutualSuspicions(snapshot,
                                             conclusions.separation.separatedAt + kRefuteTime);
 

@@ -244,9 +244,16 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         case Verdict::Unknown:
             break;
     }
-    now.suspectedBy = inputs.suspicions.suspectedBy(update.name);
+    const base::Instant failureStart =
+        inputs.suspicions.findFailureStart(update.name, now.verdict(), update.reach);
+    now.suspectedBy = inputs.suspicions.suspectedBy(update.name, failureStart);
     if (tally.suspect + tally.dead == 0) {
         return;
+    }
+    // A dead entry from before the last response is outdated too if it has an older incarnation.
+    base::Instant deathStart = base::Instant::min();
+    if (update.reach && (now.verdict() == Verdict::Suspect || now.verdict() == Verdict::Dead)) {
+        deathStart = update.reach->lastResponseTime().value_or(deathStart);
     }
     const std::size_t gossipedCount = now.suspectedBy.size();
     const std::vector<ObserverKey>& observers = inputs.matrix.observers();
@@ -255,8 +262,11 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         const auto reported =
             inputs.matrix.isResponding(i) ? inputs.matrix.columnReader(i).state(row) : std::nullopt;
         const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
-        if ((reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead) &&
-            std::find(now.suspectedBy.begin(), known, observers[i].text()) == known) {
+        const bool isDown =
+            reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead;
+        const base::Instant from = reported == wire::NodeState::Dead ? deathStart : failureStart;
+        const bool isCurrent = isDown && inputs.matrix.columnReader(i).reportStartTime(row) >= from;
+        if (isCurrent && std::find(now.suspectedBy.begin(), known, observers[i].text()) == known) {
             now.suspectedBy.push_back(observers[i].text());
         }
     }

@@ -79,7 +79,7 @@ void SuspicionTracker::beginSuspicion(std::string_view target, TargetState& entr
         m_changed.emplace(target);
         entry.first.reset();
         entry.isStartTimeUnknown = false;
-        entry.dead = false;
+        entry.deadAt.reset();
     }
     entry.open = true;
     entry.incarnation = std::max(entry.incarnation, incarnation);
@@ -129,15 +129,15 @@ void SuspicionTracker::handleGossip(base::Instant now, const poller::GossipRecei
         return;
     }
     SuspicionSource source = SuspicionSource::Relayed;
-    const bool suspectsDeadNode = !dead && entry->open && entry->dead;
+    const bool suspectsDeadNode = !dead && entry->open && entry->deadAt;
     if (gossip.from == gossip.node || suspectsDeadNode) {
         source = SuspicionSource::PushPull;
     } else if (gossip.from == gossip.sender) {
         source = SuspicionSource::Direct;
     }
     beginSuspicion(gossip.node, *entry, gossip.incarnation);
-    if (dead) {
-        entry->dead = true;
+    if (dead && !entry->deadAt) {
+        entry->deadAt = now;
     }
     entry->lastGossipAt = now;
     // Decide which node raised the suspicion first. If a node's member list showed the suspicion
@@ -185,8 +185,8 @@ void SuspicionTracker::handleView(const ViewMatrix& matrix, const poller::Member
             continue;
         }
         beginSuspicion(row.name(), *entry, row.incarnation);
-        if (row.state == wire::NodeState::Dead) {
-            entry->dead = true;
+        if (row.state == wire::NodeState::Dead && !entry->deadAt) {
+            entry->deadAt = view.receivedAt;
         }
         const bool hasChanged = matrix.hasEntryChanged(*member, *column);
         if (!entry->first && !entry->isStartTimeUnknown) {
@@ -297,14 +297,41 @@ std::optional<base::Instant> SuspicionTracker::findLastLeave(std::string_view no
     return entry == m_targets.end() ? std::nullopt : entry->second.leftAt;
 }
 
-std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node) const {
+base::Instant SuspicionTracker::findFailureStart(std::string_view node, Verdict verdict,
+                                                 const Reachability* reach) const {
+    const bool hasFailed = verdict == Verdict::Suspect || verdict == Verdict::Dead;
+    const auto known = hasFailed && reach ? m_targets.find(node) : m_targets.end();
+    if (known == m_targets.end() || !known->second.deadAt) {
+        return base::Instant::min();
+    }
+    const std::optional<base::Instant> respondedAt = reach->lastResponseTime();
+    return respondedAt > known->second.deadAt ? *respondedAt : base::Instant::min();
+}
+
+void SuspicionTracker::discardOutlivedSuspicions(const ClusterSnapshot& snapshot) {
+    for (auto& [target, entry] : m_targets) {
+        const auto member = entry.open ? snapshot.matrix().findMember(target) : std::nullopt;
+        if (!member) {
+            continue;
+        }
+        const base::Instant start = findFailureStart(target, snapshot.verdict(*member),
+                                                     snapshot.reachability().find(target));
+        const auto isOutlived = [start](const SuspicionRecord& item) { return item.at < start; };
+        if (std::erase_if(entry.suspicions, isOutlived) > 0) {
+            m_changed.insert(target);
+        }
+    }
+}
+
+std::vector<std::string> SuspicionTracker::suspectedBy(std::string_view node,
+                                                       base::Instant from) const {
     std::vector<std::string> names;
     const auto known = m_targets.find(node);
     if (known == m_targets.end() || !known->second.open) {
         return names;
     }
     for (const SuspicionRecord& suspicion : known->second.suspicions) {
-        if (suspicion.incarnation == known->second.incarnation) {
+        if (suspicion.incarnation == known->second.incarnation && suspicion.at >= from) {
             names.push_back(suspicion.suspecter);
         }
     }

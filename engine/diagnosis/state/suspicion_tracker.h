@@ -33,6 +33,8 @@ public:
     void handleView(const ViewMatrix& matrix, const poller::MemberView& view);
     /// Withdraws all suspicions raised by `suspecter`. Used when the local node shuts down.
     void removeSuspecter(const ViewMatrix& matrix, std::string_view suspecter);
+    /// Discards the suspicions before findFailureStart(). Call it after each evaluation.
+    void discardOutlivedSuspicions(const ClusterSnapshot& snapshot);
     /// Ends and discards the suspicions of departed nodes.
     void prune(const PruneCriteria& criteria);
 
@@ -42,8 +44,16 @@ public:
     std::optional<FirstSuspicion> firstSuspicion(std::string_view node) const;
     /// Returns when gossip last carried a leave of `node`.
     std::optional<base::Instant> findLastLeave(std::string_view node) const;
-    /// Returns the nodes that suspect `node` at its latest incarnation, earliest first.
-    std::vector<std::string> suspectedBy(std::string_view node) const;
+    /// Returns the nodes that suspect `node` at its latest incarnation, earliest first. Omits the
+    /// suspicions that arrived before `from`.
+    std::vector<std::string> suspectedBy(std::string_view node,
+                                         base::Instant from = base::Instant::min()) const;
+    /// Returns the time before which reports about `node` do not belong to its `verdict`, or
+    /// Instant::min(). A node that responded after a peer had declared it dead was only cut off
+    /// from that peer. It could not refute, so its later failure has the same incarnation. `reach`
+    /// can be null.
+    base::Instant findFailureStart(std::string_view node, Verdict verdict,
+                                   const Reachability* reach) const;
     /// Returns the open suspicions against `node`, sorted by SuspicionSource and then by arrival.
     /// Only gossip is used, because member lists do not name the suspecter.
     std::vector<SuspicionRecord> openSuspicions(std::string_view node) const;
@@ -81,8 +91,8 @@ private:
         bool open = false;
         /// True if a member list has included the target.
         bool listed = false;
-        /// True if some node declared the target dead at `incarnation`.
-        bool dead = false;
+        /// When the target was first reported dead at `incarnation`.
+        std::optional<base::Instant> deadAt;
         base::Instant lastGossipAt{};
         std::optional<base::Instant> leftAt;
     };

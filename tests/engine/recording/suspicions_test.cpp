@@ -1,4 +1,6 @@
 // Tests that the views of a simulated session agree about suspicions.
+#include <set>
+
 #include <gtest/gtest.h>
 
 #include "tests/support/recorded_cluster.h"
@@ -77,6 +79,52 @@ TEST_P(SessionSuspicions, SummaryHasEachSuspicionOfAMassFailure) {
     const Suspicions journal = listJournal(/*includesRoutine=*/true);
     EXPECT_GT(journal.size(), listJournal(/*includesRoutine=*/false).size());
     EXPECT_EQ(listSummary(), journal);
+}
+
+TEST_P(SessionSuspicions, FailureInAPartitionOmitsTheSuspectersAcrossTheCut) {
+    // The other group still lists the node as dead, or has reaped it.
+    for (const base::Duration delay : {10s, 70s}) {
+        SCOPED_TRACE(delay / 1s);
+        start(6);
+        host().separateLocalNode({5, 6});
+        for (sim::HostId near = 1; near <= 4; ++near) {
+            apply(sim::Cut{near, 5});
+            apply(sim::Cut{near, 6});
+        }
+        const std::string node = sim::defaultHostName(3);
+        const auto countDeadReports = [&] {
+            const diagnosis::ViewMatrix& matrix = host().status().matrix;
+            return matrix.tally(*matrix.findMember(node)).dead;
+        };
+        for (int i = 0; i < 100 && countDeadReports() < 2; ++i) {
+            world->run(1s);
+        }
+        ASSERT_EQ(countDeadReports(), 2U);
+        world->run(delay);
+        host().records.clear();
+        apply(sim::Kill{3});
+        world->run(30s);
+
+        std::set<std::string> suspecters;
+        std::vector<diagnosis::SuspicionRecord> gossiped;
+        for (const events::EventRecord& record : host().records) {
+            const auto* suspected = std::get_if<diagnosis::SuspectedNode>(&record.event);
+            if (suspected && suspected->node == node) {
+                gossiped = suspected->suspicions;
+            }
+            const auto* updated = std::get_if<events::StatusUpdated>(&record.event);
+            const auto* member = updated ? updated->status->find(node) : nullptr;
+            if (member && member->verdict() != diagnosis::Verdict::Alive) {
+                suspecters.insert(member->suspectedBy().begin(), member->suspectedBy().end());
+            }
+        }
+        for (const diagnosis::SuspicionRecord& suspicion : gossiped) {
+            suspecters.insert(suspicion.suspecter);
+        }
+        EXPECT_FALSE(suspecters.empty());
+        EXPECT_FALSE(suspecters.contains(sim::defaultHostName(5)));
+        EXPECT_FALSE(suspecters.contains(sim::defaultHostName(6)));
+    }
 }
 
 }  // namespace
