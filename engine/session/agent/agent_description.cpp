@@ -339,7 +339,8 @@ private:
 
     /// Returns the reason if the agent opens no gossip port.
     std::optional<base::Phrase> explainMissingGossip(const AgentSchema& schema) {
-        if (m_values.contains("client.") && findValue("server.enabled") != "true") {
+        const bool hasClientRole = schema.hasSetting("client.") && m_values.contains("client.");
+        if (hasClientRole && findValue("server.enabled") != "true") {
             return base::phrase("Nomad clients do not gossip. Use the configuration of a server.");
         }
         const std::string setting = selectSetting(schema.ringStores);

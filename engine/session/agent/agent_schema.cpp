@@ -5,12 +5,13 @@
 namespace swimscope::session {
 
 bool AgentSchema::hasSetting(const std::string& setting) const {
-    for (const Names* names : {&binds, &advertises, &joins, &aloneSettings, &markers}) {
+    for (const Names* names : {&binds, &advertises, &joins, &aloneSettings, &replicationFactors,
+                               &ringStores, &markers}) {
         if (std::ranges::count(*names, setting) > 0) {
             return true;
         }
     }
-    const Names single{name, port, key, keyring, httpPort};
+    const Names single{name, port, key, keyring, label, httpPort};
     return !setting.empty() && std::ranges::count(single, setting) > 0;
 }
 
@@ -69,8 +70,9 @@ std::span<const AgentSchema> listAgentSchemas() {
                                 "ingester.ring.replication_factor", "common.replication_factor"},
          .ringStores = {"ingester.lifecycler.ring.kvstore.store", "ingester.ring.kvstore.store",
                         "common.ring.kvstore.store"},
-         .markers = {"memberlist.", "ingester.", "distributor.", "common.", "target",
-                     "auth_enabled", "multitenancy_enabled"}},
+         // Other programs, such as Olric, also have a section named memberlist.
+         .markers = {"ingester.", "distributor.", "common.ring.", "common.storage.",
+                     "common.path_prefix", "auth_enabled", "multitenancy_enabled"}},
     };
     return kSchemas;
 }

@@ -113,6 +113,16 @@ TEST_F(DescribedAgent, HasTheReplicationFactorOfItsIngesters) {
     EXPECT_TRUE(hasPrinted("unexpanded variable")) << printed;
 }
 
+TEST_F(DescribedAgent, RejectsTheYamlOfAnotherProgram) {
+    for (const char* text : {"olricd:\n  bindPort: 3320\nclient:\n  dialTimeout: 5s\n"
+                             "memberlist:\n  environment: lan\n  bindPort: 3322\n",
+                             "target: production\ncommon:\n  region: eu-central-1\n"}) {
+        EXPECT_FALSE(parseAgentConfig({text}, {})) << text;
+    }
+    describe("client:\n  timeout: 5s\nmemberlist:\n  bind_port: 7947\n");
+    EXPECT_TRUE(hasPrinted("Loki") && !hasPrinted("Nomad")) << printed;
+}
+
 TEST_F(DescribedAgent, RejectsAliasesThatExpandWithoutLimit) {
     std::string text = "a0: &a0 [x, x]\n";
     for (int i = 1; i < 30; ++i) {
@@ -121,7 +131,7 @@ TEST_F(DescribedAgent, RejectsAliasesThatExpandWithoutLimit) {
         text.append(name).append(": &").append(name).append(" [").append(previous);
         text.append(", ").append(previous).append("]\n");
     }
-    EXPECT_FALSE(parseAgentConfig({text + "target: all\n"}, {}));
+    EXPECT_FALSE(parseAgentConfig({text + "auth_enabled: false\n"}, {}));
 }
 
 }  // namespace
