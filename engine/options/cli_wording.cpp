@@ -32,6 +32,7 @@ constexpr CliWording kCliWordings[] = {
     {"set the key in the connection settings", "set the key with --key-file"},
     {"as Base64, in the connection settings", "as Base64, with --key-file or --remote-key-file"},
     {"as Base64, in the connection settings", "as Base64, with --key-file"},
+    {"Set that name as the key file.", "Use --key-file for a file."},
     {"local.keyring), or set the label", "local.keyring), or set --label"},
     {"Remove the label from the connection settings", "Remove --label"},
     {"Set that label in the connection settings", "Set that label with --label"},

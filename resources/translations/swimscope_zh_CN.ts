@@ -52,10 +52,6 @@
             <translation>请检查 {0} 处节点的 -memberlist.cluster-label 是否与其他节点一致，并在连接设置中填写该值。</translation>
         </message>
         <message>
-            <source>Check that the node at {0} has the label of its peers, which is NAMESPACE/NAME with prometheus-operator. Set that label in the connection settings.</source>
-            <translation>请检查 {0} 处节点的集群标签（label）是否与其他节点一致（prometheus-operator 使用 NAMESPACE/NAME），并在连接设置中填写该标签。</translation>
-        </message>
-        <message>
             <source>Check that the other replicas can reach {0} over both TCP and UDP. The next successful push/pull repairs the silences.</source>
             <translation>请检查其他副本能否通过 TCP 和 UDP 访问 {0}。下一次成功的推拉同步会修复静默。</translation>
         </message>
@@ -222,10 +218,6 @@
         <message>
             <source>Set the cluster&apos;s current gossip key on {0}, or on the other nodes if their key is the retired one. Also replace any keyring file there (Consul: serf/local.keyring), because it overrides the configured key.</source>
             <translation>请在 {0} 上设置集群当前的 gossip 密钥；如果已停用的是其他节点的密钥，则在其他节点上设置。同时替换其密钥环文件（Consul：serf/local.keyring），因为该文件优先于配置的密钥。</translation>
-        </message>
-        <message>
-            <source>Set the key that &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows, or a Go SecretKey as Base64, in the connection settings.</source>
-            <translation>请在连接设置中填写“serf keys -list”或“consul keyring -list”显示的密钥，或 Base64 编码的 Go SecretKey。</translation>
         </message>
         <message>
             <source>Set the same organizations on replicas that should work together, and run Grafana and Prometheus Alertmanagers in separate clusters. Until then, each group sends its own copy of every notification.</source>
@@ -9688,10 +9680,6 @@
             <translation>演示：已切断可用区 {0} 的链路</translation>
         </message>
         <message>
-            <source>Demo: healed the network and resumed all frozen nodes</source>
-            <translation>演示：已修复网络并恢复所有冻结的节点</translation>
-        </message>
-        <message>
             <source>Sent the same bytes, which may be another message</source>
             <translation>发送了相同的字节，但可能是另一条消息</translation>
         </message>
@@ -10066,6 +10054,26 @@
         <message>
             <source>other nodes list it as alive, but the local node does not list it</source>
             <translation>其他节点将其列为存活，但本地节点的成员列表中没有它</translation>
+        </message>
+        <message>
+            <source>Check that the node at {0} has the label of its peers, which is Config.Label in a Go program, and NAMESPACE/NAME in an Alertmanager of prometheus-operator. Set that label in the connection settings.</source>
+            <translation>请检查 {0} 处节点的集群标签（label）是否与其他节点一致（Go 程序中为 Config.Label，prometheus-operator 的 Alertmanager 使用 NAMESPACE/NAME），并在连接设置中填写该标签。</translation>
+        </message>
+        <message>
+            <source>Set the key that &apos;serf keys -list&apos; or &apos;consul keyring -list&apos; shows, or a Go SecretKey as Base64, in the connection settings. A SecretKey that only resembles Base64 must be encoded too (printf %s &apos;TEXT&apos; | base64).</source>
+            <translation>请在连接设置中填写“serf keys -list”或“consul keyring -list”显示的密钥，或 Base64 编码的 Go SecretKey。只是看起来像 Base64 的 SecretKey 也必须编码（printf %s &apos;TEXT&apos; | base64）。</translation>
+        </message>
+        <message>
+            <source>Wait for the cluster to reap the entry.</source>
+            <translation>请等待集群清除该条目。</translation>
+        </message>
+        <message>
+            <source>Demo: ended all faults</source>
+            <translation>演示：已结束所有故障</translation>
+        </message>
+        <message>
+            <source>Invalid gossip key: expected a key, not the name of a file. Set that name as the key file.</source>
+            <translation>gossip 密钥无效：应为密钥，而不是文件名。请将该名称设为密钥文件。</translation>
         </message>
     </context>
     <context>

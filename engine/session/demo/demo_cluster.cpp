@@ -269,8 +269,7 @@ void LoopbackCluster::partition() {
 
 void LoopbackCluster::heal() {
     m_network->call([this] { m_network->heal(); });
-    m_network->traffic->addNotice(
-        base::phrase("Demo: healed the network and resumed all frozen nodes"));
+    m_network->traffic->addNotice(base::phrase("Demo: ended all faults"));
 }
 
 }  // namespace

@@ -23,6 +23,17 @@ KeysResult readKeyFile(const std::string& path) {
                       base::phrase("Invalid key file {0}: {1}", path, keys.error().phrase())};
 }
 
+KeysResult readKeyText(const std::string& text) {
+    KeysResult keys = base::parseKeys(text);
+    std::error_code ignored;
+    if (!keys && std::filesystem::is_regular_file(text, ignored)) {
+        return base::Error{base::phrase(
+            "Invalid gossip key: expected a key, not the name of a file. Set that name as the key "
+            "file.")};
+    }
+    return keys;
+}
+
 KeysResult readEnvironment(const std::string& value) {
     KeysResult keys = base::parseKeys(value);
     return keys ? keys
@@ -35,7 +46,7 @@ KeysResult readKeySources(const KeySources& sources,
                           const std::optional<std::string>& environment) {
     std::vector<KeysResult> found;
     for (const std::string& key : sources.keys) {
-        found.push_back(base::parseKeys(key));
+        found.push_back(readKeyText(key));
     }
     if (sources.file) {
         found.push_back(readKeyFile(*sources.file));

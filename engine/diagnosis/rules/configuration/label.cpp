@@ -27,7 +27,8 @@ EndpointMessage describeLabelMismatch(const CheckedEndpoint& check) {
                              "peers. Set that label in the connection settings.",
                              check.address.toString())
                     : phrase("Check that the node at {0} has the label of its peers, which is "
-                             "NAMESPACE/NAME with prometheus-operator. Set that label in the "
+                             "Config.Label in a Go program, and NAMESPACE/NAME in an Alertmanager "
+                             "of prometheus-operator. Set that label in the "
                              "connection settings.",
                              check.address.toString())),
             &check.first()};

@@ -7,7 +7,9 @@ namespace {
 EndpointMessage describeWrongKey(const CheckedEndpoint& check) {
     const Phrase advice = phrase(
         "Set the key that 'serf keys -list' or 'consul keyring -list' shows, or a Go SecretKey as "
-        "Base64, in the connection settings.");
+        "Base64, in the connection settings. A SecretKey that only resembles Base64 must be "
+        "encoded "
+        "too (printf %s 'TEXT' | base64).");
     Phrase text;
     if (check.keys > 1) {
         // A text that is both hexadecimal and Base64 yields two keys, so a count would mislead.

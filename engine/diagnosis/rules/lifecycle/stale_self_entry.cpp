@@ -21,14 +21,19 @@ void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
             .evidence(
                 phrase("Peers report the node at {0} as failed, and its tags identify it as a "
                        "Swimscope node",
-                       status.address().toString()))
-            .advice(phrase("Join the cluster as {0} and then leave gracefully, or wait for the "
-                           "cluster to reap the entry.",
-                           name));
+                       status.address().toString()));
         // A node whose polls time out may still be running behind a partition.
         const bool mayBeRunning = node->reach && !node->facts.has(Fact::ProcessExited);
         const std::string command = findNodeProduct(context, status).formatForceLeave(name, {});
-        if (!command.empty() && canAdviseRemoval(context, name) && !mayBeRunning) {
+        if (command.empty()) {
+            // memberlist reaps the entry soon, and before 0.2 it lists a node that left as dead.
+            finding.advice(phrase("Wait for the cluster to reap the entry."));
+        } else if (mayBeRunning || !canAdviseRemoval(context, name)) {
+            finding.advice(
+                phrase("Join the cluster as {0} and then leave gracefully, or wait for the "
+                       "cluster to reap the entry.",
+                       name));
+        } else {
             finding
                 .advice(phrase("Join the cluster as {0} and then leave gracefully, or remove the "
                                "entry by running: {1}",

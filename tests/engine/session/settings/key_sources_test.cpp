@@ -41,6 +41,12 @@ TEST(KeySources, ReadsCommandLineThenFileThenEnvironment) {
     EXPECT_TRUE(readKeySources({}, std::nullopt)->empty());
 }
 
+TEST(KeySources, SuggestsTheKeyFileForTheNameOfAFile) {
+    const KeyFile file(kOne);
+    EXPECT_NE(keyError({{file.path}, {}}).find("as the key file"), std::string::npos);
+    EXPECT_EQ(keyError({{file.path + "-absent"}, {}}).find("as the key file"), std::string::npos);
+}
+
 TEST(KeySources, RejectsSourceWithoutValidKey) {
     EXPECT_NE(keyError({{"secret!"}, {}}), "");
     EXPECT_EQ(keyError({{"secret!"}, {}}).find("secret"), std::string::npos);
