@@ -26,7 +26,7 @@ struct Check {
         Checked,
         Partial,     ///< Covers only some of the nodes or links.
         Pending,     ///< The result is expected within seconds.
-        Failed,      ///< The check runs, but keeps failing to give a result.
+        Failed,      ///< The check runs, but fails to give a result.
         NotChecked,  ///< The check is turned off or impossible.
     };
     Kind kind = Kind::MemberViews;

@@ -99,6 +99,22 @@ private:
         return done > 0 ? State::Partial : State::NotChecked;
     }
 
+    /// Returns the alive nodes whose last poll failed. An ack does not replace a member list. Omits
+    /// Swimscope nodes, which are not part of the monitored service.
+    std::vector<std::string> listUnreadNodes() const {
+        std::vector<std::string> names;
+        if (m_status.isForwarded) {
+            return names;
+        }
+        for (const auto& [name, reach] : m_store.reachability.all()) {
+            const MemberStatus* member = reach.isFetchFailing() ? m_status.find(name) : nullptr;
+            if (member && member->verdict() == Verdict::Alive && !member->isSwimscopeNode()) {
+                names.push_back(name);
+            }
+        }
+        return names;
+    }
+
     void addMemberViews() {
         const ViewMatrix& matrix = m_status.matrix;
         const std::size_t views = matrix.responderCount();
@@ -132,6 +148,11 @@ private:
         if (m_status.undecidedUntil) {
             add(Kind::MemberViews, State::Pending,
                 phrase("{0}; polling again to confirm an observation", text));
+            return;
+        }
+        if (const std::vector<std::string> unread = listUnreadNodes(); !unread.empty()) {
+            add(Kind::MemberViews, State::Failed,
+                phrase("{0}; cannot poll {1}", text, formatList(unread)));
             return;
         }
         const bool hasSample =

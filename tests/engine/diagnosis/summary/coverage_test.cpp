@@ -116,5 +116,18 @@ TEST_F(Coverage, HeadlineStatesThatASingleNodeListsNoOtherNode) {
     EXPECT_EQ(headline().health, Health::Alone);
 }
 
+TEST_F(Coverage, AckDoesNotMakeUpForAFailedPoll) {
+    pollFirstNode();
+    m_scenario.feedNoResponse("b", poller::FetchError::TimedOut);
+    finishRound(0);
+    ack("b");
+    ack("c");
+    EXPECT_EQ(headline().text.english(),
+              "Incomplete: 3 nodes alive, but a check fails (Member views: 1 of 3 nodes, up to 1 s "
+              "old; cannot poll b)");
+    m_scenario.pollRound(m_nodes);
+    EXPECT_TRUE(headline().isHealthy()) << headline().text.english();
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis

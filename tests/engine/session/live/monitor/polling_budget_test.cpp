@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/poller/traffic_budget.h"
+#include "tests/engine/session/live/laptop.h"
 #include "tests/support/analyzed_cluster.h"
 
 namespace swimscope::session {
@@ -254,6 +255,21 @@ TEST(PollingBudget, LocalNodeRunsAndIsCountedDuringPause) {
     const swim::MemberTable& table = session.polled.cluster.node(1)->table();
     EXPECT_EQ(table.state(table.find("swimscope")), swim::State::Alive);
     EXPECT_EQ(session.dump(), "");
+}
+
+TEST(ObservedHealth, IsNeverHealthyWhileANodeOnlyAcksPings) {
+    Laptop laptop;
+    laptop.settings.mode = AccessMode::Observe;
+    ASSERT_TRUE(laptop.cluster.apply(sim::Block{{.from = 2}, sim::Transport::Stream}));
+    laptop.start();
+    const auto isHealthy = [&] { return laptop.host.status().headline.isHealthy(); };
+    EXPECT_FALSE(laptop.await(isHealthy, 1min)) << laptop.host.status().headline.text.english();
+
+    ASSERT_TRUE(
+        laptop.cluster.apply(sim::Block{{.from = 2}, sim::Transport::Stream, /*enabled=*/false}));
+    ASSERT_TRUE(laptop.await(isHealthy, 3min));
+    EXPECT_FALSE(laptop.await([&] { return !isHealthy(); }, 5min))
+        << "routine polls changed the status: " << laptop.host.status().headline.text.english();
 }
 
 }  // namespace
