@@ -20,9 +20,30 @@ EndpointMessage describeTcpBlocked(const CheckedEndpoint& check) {
             phrase("Allow TCP on the same port. memberlist requires both TCP and UDP."), &first};
 }
 
-void reportTcpBlocked(const RuleContext&, const NodeEvidence& node, FindingBuilder& finding) {
+/// Returns true if a poll shows that TCP connections can leave this host.
+bool hasRemoteResponder(const ClusterSnapshot& snapshot) {
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        if (!snapshot.reachability().isOnThisHost(snapshot.view(responder).address)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void reportTcpBlocked(const RuleContext& context, const NodeEvidence& node,
+                      FindingBuilder& finding) {
+    finding.evidence(
+        phrase("The node acks UDP pings without loss, but TCP connections to it fail"));
+    const bool isRemote = !context.snapshot.reachability().isOnThisHost(node.reach->address());
+    if (isRemote && !hasRemoteResponder(context.snapshot)) {
+        finding.text(phrase("TCP blocked between this host and {0}", node.name()))
+            .evidence(phrase("Only nodes on this host can be polled"))
+            .advice(phrase("Check that the firewalls of this host and of the other nodes allow TCP "
+                           "on the gossip port. Without push/pull over TCP, missed gossip is never "
+                           "repaired."));
+        return;
+    }
     finding.text(phrase("TCP blocked: {0} ({1})", node.name(), node.reach->address().toString()))
-        .evidence(phrase("The node acks UDP pings without loss, but TCP connections to it fail"))
         .advice(phrase("Allow TCP on the gossip port of {0}, and check for connection limits. "
                        "Without push/pull over TCP, missed gossip is never repaired.",
                        node.name()));

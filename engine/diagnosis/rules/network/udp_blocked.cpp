@@ -129,17 +129,18 @@ void reportOwnPortUdp(const RuleContext& context, const std::optional<Phrase>& w
                        formatOwnPortAdvice(context)));
 }
 
+/// Reports a block without a culprit. All tested paths end at this host, so no working path shows
+/// that the firewalls of the peers are open.
 void reportColocatedNodeUdp(const RuleContext& context, const std::string& name,
                             FindingBuilder& finding) {
-    finding.text(phrase("UDP blocked between {0} and its peers", name))
+    finding.text(phrase("UDP blocked: at {0} or in the whole cluster", name))
         .evidence(phrase("{0} runs on this host, from which the nodes respond only over TCP", name))
         .evidence(phrase("No indirect probe through {0} has succeeded, but a block of only "
                          "Swimscope's own port is not ruled out",
                          name))
-        .advice(phrase("Allow UDP on the gossip port between {0} and its peers, in both "
-                       "directions. Without UDP, gossip spreads only through push/pull.",
-                       name))
-        .culprit(name)
+        .advice(phrase("Check that the firewalls of all nodes allow UDP on the gossip port in both "
+                       "directions. Without UDP, gossip spreads only through push/pull."))
+        .affected(name)
         .affected(context.evidence.paths.tcpOnlyNodes);
 }
 

@@ -259,7 +259,9 @@ TEST(PathEvidence, OnlyIndirectProbeDuringBlockClearsNodeOnThisHost) {
         }
         scenario.pollRound({"a", "b", "c"});
     }
-    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked between a and its peers");
+    EXPECT_EQ(scenario.text(CauseCode::UdpBlocked), "UDP blocked: at a or in the whole cluster");
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_TRUE(scenario.findings()[0].nodes.empty());
     scenario.wait(1s).feed(test::makeLinkResult("a", "b", /*reaches=*/true));
     EXPECT_EQ(scenario.text(CauseCode::UdpBlocked),
               "UDP blocked between Swimscope and the cluster");
@@ -310,6 +312,27 @@ TEST(PathEvidence, RefusedTcpIsBlockedOnlyIfOtherNodesCanBePolled) {
     };
     EXPECT_EQ(countBlocked({"d"}), 1u);
     EXPECT_EQ(countBlocked(all), 0u);
+}
+
+TEST(PathEvidence, PollOfNodeOnThisHostDoesNotClearThisHostsFirewall) {
+    for (const bool isLocal : {false, true}) {
+        test::AnalyzerFixture scenario;
+        if (isLocal) {
+            scenario.feed(LocalAddressesFound{{test::addressForName("a").ip}});
+        }
+        for (int round = 0; round < 6; ++round) {
+            scenario.wait(5s).feedNoResponse("b", poller::FetchError::TimedOut);
+            scenario.pollRound({"a"}, [](test::ViewBuilder& view) { view.alive("b"); });
+            for (const std::string name : {"a", "b"}) {
+                scenario.feed(poller::PingCompleted{name, test::addressForName(name), 1ms, {}});
+                scenario.feed(test::makeAckedSeries(scenario.now(), name));
+            }
+            scenario.status();
+        }
+        const Finding* finding = scenario.find(CauseCode::TcpBlocked);
+        ASSERT_TRUE(finding) << scenario.dump();
+        EXPECT_EQ(finding->advice.english().find("this host") != std::string::npos, isLocal);
+    }
 }
 
 }  // namespace
