@@ -125,8 +125,8 @@ RunLog::Entries RunLog::listUnexplained(const ClusterStatus& last) const {
         const std::string name(member.name());
         if (member.verdict() == Verdict::Alive && member.incarnation() >= unusual) {
             entries[{Kind::HighIncarnation, name}] = phrase(
-                "{0} has incarnation {1}, and the median is {2}. Refuted suspicions, restarts and "
-                "metadata updates increase it.",
+                "{0} has incarnation {1}, and the median is {2}: the node refuted suspicions, "
+                "restarted or changed its tags at an unknown time",
                 name, member.incarnation(), median);
         }
     }
@@ -159,11 +159,17 @@ std::optional<Finding> RunLog::findUnexplained(const ClusterStatus& last) const 
     builder.since(last.at).markStartUnobserved().advice(
         phrase("Run the same command for longer. A fault that recurs then "
                "becomes a warning."));
+    const bool hasOnlyIncarnations = std::ranges::all_of(
+        entries, [](const auto& entry) { return entry.first.first == Kind::HighIncarnation; });
     Finding finding = builder.build().finding;
     finding.id = kUnexplainedFindingId;
-    finding.text = finding.nodes.empty()
-                       ? phrase("Unexplained observations")
-                       : phrase("Unexplained observations: {0}", formatList(finding.nodes));
+    if (hasOnlyIncarnations) {
+        finding.text = phrase("Earlier suspicions or tag changes: {0}", formatList(finding.nodes));
+    } else if (finding.nodes.empty()) {
+        finding.text = phrase("Unexplained observations");
+    } else {
+        finding.text = phrase("Unexplained observations: {0}", formatList(finding.nodes));
+    }
     finding.nodes.resize(std::min(finding.nodes.size(), kMaxFindingNodes));
     if (entries.size() > kMaxEvidenceLines) {
         finding.evidence.resize(kMaxEvidenceLines - 1);

@@ -48,6 +48,8 @@ TEST_F(RunLogTest, ReportsHighIncarnation) {
     const auto finding = poll(wire::NodeState::Alive, 6);
     ASSERT_TRUE(finding);
     EXPECT_TRUE(test::evidenceContains(&*finding, "x has incarnation 6, and the median is 1"));
+    EXPECT_TRUE(test::evidenceContains(&*finding, "changed its tags at an unknown time"));
+    EXPECT_EQ(finding->text.english(), "Earlier suspicions or tag changes: x");
 }
 
 TEST_F(RunLogTest, OmitsWhatAFindingExplains) {
