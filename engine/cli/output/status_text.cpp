@@ -122,6 +122,9 @@ std::string agreementCell(const diagnosis::MemberStatus& member) {
     if (member.isOnlyInHistory()) {
         return "history";
     }
+    if (member.reapedSince()) {
+        return "unlisted";
+    }
     return std::to_string(member.agreeingObserverCount()) + "/" +
            std::to_string(member.observerCount());
 }

@@ -43,16 +43,17 @@ bool hasConfirmedPollFailure(const ClusterSnapshot& snapshot, const MemberStatus
 }
 
 Phrase describeDeadReports(const MemberStatus& status, const Tally& tally) {
-    const Phrase observers = formatObserverCount(status.observerCount());
     if (status.incarnation() == swim::kMaxIncarnation) {
         return phrase("{0} is marked dead (maximum incarnation, cannot refute)", status.name());
     }
     // Peers reap a dead entry one after another, which must not look like a recovery.
     if (tally.absent > 0) {
         return phrase("{0} is marked dead or not listed by {1} of {2}", status.name(),
-                      tally.dead + tally.absent, observers);
+                      tally.dead + tally.absent,
+                      formatObserverCount(std::max(tally.total(), status.observerCount())));
     }
-    return phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead, observers);
+    return phrase("{0} is marked dead by {1} of {2}", status.name(), tally.dead,
+                  formatObserverCount(status.observerCount()));
 }
 
 Phrase describeReapedNode(const MemberStatus& status) {

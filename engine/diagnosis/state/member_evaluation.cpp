@@ -223,6 +223,12 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         tally.listedCount() + selfVote > 0) {
         tally.absent = 0;
     }
+    // Each observer reaps a departed node at its own time, and then reports no state for it.
+    const bool hasDeparted = now.verdict() == Verdict::Dead || now.verdict() == Verdict::Left;
+    const bool isListedOnlyAsDeparted = tally.listedCount() > 0 && tally.liveCount() == 0;
+    if (hasDeparted && isListedOnlyAsDeparted && !votes.responds) {
+        tally.absent = 0;
+    }
     now.observerCount = tally.total() + selfVote;
     switch (now.verdict()) {
         case Verdict::Alive:

@@ -66,8 +66,8 @@ struct NodeEvaluation {
     base::Instant since{};
     bool isStartTimeEstimated = false;
     /// Number of recently fetched member lists, including the member's own, that agree with the
-    /// verdict. A list that omits the member agrees with a dead or left verdict, because such
-    /// entries are reaped.
+    /// verdict. A list that omits the member agrees with a dead or left verdict, but is in neither
+    /// count while other lists have the member and none has it as live.
     std::uint32_t agreeingObserverCount = 0;
     /// Number of observers whose member list is recent enough to count toward the verdict. Zero for
     /// a member that is known only from the history.

@@ -67,6 +67,9 @@ QString agreementText(const Node& node, base::WallTime) {
     if (node.status.isOnlyInHistory()) {
         return NodeColumns::tr("history", "source of a node's state");
     }
+    if (node.status.reapedSince()) {
+        return NodeColumns::tr("unlisted", "no member list has the node");
+    }
     if (node.observerCount() > 0) {
         return NodeColumns::tr("%1/%2", "agreeing nodes / responding nodes")
             .arg(TextFormat::number(node.agreeingCount()),
@@ -76,7 +79,7 @@ QString agreementText(const Node& node, base::WallTime) {
 }
 
 QString agreementToolTip(const Node& node, base::WallTime) {
-    if (node.observerCount() == 0) {
+    if (node.observerCount() == 0 || node.status.reapedSince()) {
         return NodeColumns::tr("No responding node reports a state for this node");
     }
     return NodeColumns::tr("Reported as %3 by %1 of %2 nodes")

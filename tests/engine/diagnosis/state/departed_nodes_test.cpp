@@ -203,5 +203,18 @@ TEST(DepartedNodes, NewNodeIsNotDeadBecauseItsOnlyObserverHasStopped) {
     EXPECT_EQ(scenario.status().find("new")->verdict(), Verdict::Dead);
 }
 
+TEST(DepartedNodes, AgreementOmitsTheListsThatHaveReapedTheNode) {
+    test::AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"}, [](test::ViewBuilder& view) {
+        if (view.build()->observer == "a") {
+            view.dead("d");
+        }
+    });
+    const MemberStatus& dead = *scenario.status().find("d");
+    ASSERT_EQ(dead.verdict(), Verdict::Dead);
+    EXPECT_EQ(dead.agreeingObserverCount(), 1u);
+    EXPECT_EQ(dead.observerCount(), 1u);
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
