@@ -310,6 +310,13 @@ void SerfStatusTracker::summarize(const ClusterStatus& status, const Observation
              phrase("Serf statuses not looked up without UDP, so a node stuck in leaving can "
                     "be missed"),
              "serf-statuses"});
+    } else if (m_agents.size() > 1) {
+        summary.checks.push_back(
+            {Check::Kind::Product, Check::State::Partial,
+             phrase("Serf statuses: one agent sampled for each of up to {0} nodes, so a node stuck "
+                    "in leaving can be missed",
+                    kStatusLookupCount),
+             "serf-statuses"});
     }
     // The products that build on Serf state their own limit.
     const ProductTraits& traits = store.appStates.product().traits();

@@ -1027,16 +1027,17 @@ TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
     EXPECT_TRUE(test::hasEvidence(finding, "Servers that are running but have not joined: s3"));
 }
 
-TEST(ServerRules, TcpOnlySessionListsSerfStatusesAsNotChecked) {
+TEST(ServerRules, SerfStatusesAreSampledAndNeedUdp) {
     test::AnalyzerFixture scenario;
-    const auto countChecks = [&scenario] {
-        return std::ranges::count(scenario.status().checks, std::string("serf-statuses"),
-                                  &Check::name);
+    const auto findState = [&scenario] {
+        const std::vector<Check>& checks = scenario.status().checks;
+        const auto check = std::ranges::find(checks, std::string("serf-statuses"), &Check::name);
+        return check == checks.end() ? std::nullopt : std::optional(check->state);
     };
     pollConsul(scenario, {makeConsulServers(3)});
-    EXPECT_EQ(countChecks(), 1);
+    EXPECT_EQ(findState(), Check::State::NotChecked);
     scenario.feed(UdpProbingChanged{true});
-    EXPECT_EQ(countChecks(), 0);
+    EXPECT_EQ(findState(), Check::State::Partial);
 }
 
 TEST(ServerRules, CountsAgreementAndLinksWithinEachPool) {
