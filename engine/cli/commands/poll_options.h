@@ -24,6 +24,9 @@ struct PollProgramOptions {
     /// Prints the piggybacked gossip that `status` receives (--gossip).
     bool printGossip = false;
     bool printsPackets = false;
+    /// True if the user has stated the size of the cluster. An expectation of two nodes is also
+    /// the default for finding a lone node.
+    bool isNodeCountGiven = false;
     /// If set, `status` polls at this interval until the program is stopped (--watch).
     std::optional<base::Duration> interval;
     /// Maximum run time (--for).

@@ -59,6 +59,7 @@ void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     // finding.
     const bool hasOneAddress = settings.seeds.size() == 1 && !settings.kube();
     const bool hasExpectation = app.count("--expect") > 0 || settings.expectedNodes > 0;
+    options.isNodeCountGiven = app.count("--expect") > 0 || settings.expectedNodes > 2;
     if (!options.interval && hasOneAddress && !hasExpectation) {
         settings.expectedNodes = 2;
     }

@@ -110,6 +110,17 @@ diagnosis::ClusterStatus PollReport::makeReportedStatus() const {
             addPacketLossCheck(status.checks);
         }
     }
+    // The pod list shows the missing nodes, and a service has its own expectation.
+    const bool isSizeUnknown =
+        !m_options.isNodeCountGiven && !m_options.settings.kube() && !m_options.settings.attach();
+    if (m_options.subcommand == PollSubcommand::Status && isSizeUnknown &&
+        status.headline.isHealthy()) {
+        status.checks.push_back({diagnosis::Check::Kind::Product,
+                                 diagnosis::Check::State::NotChecked,
+                                 base::verbatim("Nodes that never joined are not visible. Set "
+                                                "--expect N, or add their addresses."),
+                                 "node-count"});
+    }
     return status;
 }
 

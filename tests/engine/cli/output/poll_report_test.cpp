@@ -133,6 +133,17 @@ TEST(PollReport, StatusShowsPingResultsInRttColumn) {
     EXPECT_TRUE(report.isHealthy()) << "a lost ping alone is not a problem";
 }
 
+TEST(PollReport, HealthyStatusMentionsExpectUnlessItIsGiven) {
+    for (const bool isGiven : {false, true}) {
+        PollProgramOptions options = reportOptions(PollSubcommand::Status);
+        options.isNodeCountGiven = isGiven;
+        PollReport report(options);
+        report.add(verdictRecord(diagnosis::Verdict::Alive));
+        const std::string text = report.formatText();
+        EXPECT_EQ(text.find("--expect") == std::string::npos, isGiven) << text;
+    }
+}
+
 TEST(PollReport, TcpOnlyStatusHasNoRttColumn) {
     PollProgramOptions options = reportOptions(PollSubcommand::Status);
     options.settings.mode = session::AccessMode::ObserveTcp;
