@@ -14,6 +14,18 @@ bool hasOnlySwimscopeNodes(const ClusterSnapshot& snapshot) {
     return true;
 }
 
+Phrase adviseOnLoneNode(const base::Endpoint& advertised) {
+    if (advertised.ip.isLoopback()) {
+        return phrase(
+            "Check the node's bind, advertise and join addresses, because other hosts cannot reach "
+            "{0}. If the node is meant to run alone, set the expected nodes to 1.",
+            advertised.toString());
+    }
+    return phrase(
+        "Check the node's join addresses, and give Swimscope the address of a second node. "
+        "If the node is meant to run alone, set the expected nodes to 1.");
+}
+
 void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const std::size_t expected = context.store.expectedNodeCount;
@@ -22,6 +34,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     }
     const bool countsSwimscopeNodes = hasOnlySwimscopeNodes(snapshot);
     std::size_t alive = 0;
+    base::Endpoint lastAlive;
     bool hasClient = false;
     std::vector<std::string> restarting;
     std::vector<std::string> dead;
@@ -42,6 +55,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
             dead.emplace_back(status.name());
         } else {
             ++alive;
+            lastAlive = status.address();
             hasClient |= status.role()->isAgent && !status.role()->isServer();
         }
     }
@@ -56,9 +70,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     if (requiresOnlyPeer && alive == 1) {
         finding.text(phrase("Too few nodes: 1 node without a peer"))
             .evidence(phrase("No member list has a second live node"))
-            .advice(phrase(
-                "Check the node's join addresses, and give Swimscope the address of a second node. "
-                "If the node is meant to run alone, set the expected nodes to 1."));
+            .advice(adviseOnLoneNode(lastAlive));
     } else {
         finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
             .evidence(phrase("Gossip cannot show a node that has never joined"))

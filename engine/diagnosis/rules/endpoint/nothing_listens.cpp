@@ -15,11 +15,15 @@ EndpointMessage describeConnectionRefused(const CheckedEndpoint& check) {
         return {phrase("Connection refused at {0}.", check.address.toString()),
                 adviseOnStoppedAgent(), &check.first()};
     }
-    return {phrase("Connection refused at {0}.", check.address.toString()),
-            phrase("Check that the node is running and listening on this port (defaults: {0}). If "
-                   "it is down, use the address of another node.",
-                   check.products.formatGossipPorts()),
-            &check.first()};
+    Phrase advice = phrase(
+        "Check that the node is running and listening on this port (defaults: {0}). If "
+        "it is down, use the address of another node.",
+        check.products.formatGossipPorts());
+    if (!check.address.ip.isLoopback()) {
+        advice =
+            phrase("{0} If it is running, check that its bind address is not 127.0.0.1.", advice);
+    }
+    return {phrase("Connection refused at {0}.", check.address.toString()), advice, &check.first()};
 }
 
 /// Reports a configured agent that is not running. A node that failed at the agent's address has a

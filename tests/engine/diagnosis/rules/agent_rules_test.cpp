@@ -110,5 +110,18 @@ TEST_F(AgentRules, AnAgentThatWasNotExaminedIsNeverHealthy) {
     }
 }
 
+TEST(LoneNode, AdviceNamesALoopbackAddress) {
+    for (const std::string address : {"127.0.0.1:7946", "10.0.0.1:7946"}) {
+        test::AnalyzerFixture scenario;
+        scenario.feed(NodeCountExpected{2}).pollRound({"a"}, [&](test::ViewBuilder& view) {
+            view.polledAddress(address).alive("a").address(address);
+        });
+        const Finding* finding = scenario.find(test::findCause("too-few-nodes"));
+        ASSERT_TRUE(finding) << scenario.dump();
+        EXPECT_EQ(finding->advice.english().find("bind") != std::string::npos,
+                  address.starts_with("127."));
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
