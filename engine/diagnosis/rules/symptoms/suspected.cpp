@@ -207,11 +207,12 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     }
 }
 
-/// Returns true if the symptom is a suspicion that a few peers keep because they missed the
-/// refutation. The next push/pull corrects their entries.
-bool isRefutedSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom) {
+/// Returns true if the symptom is a suspect or dead entry that a few peers keep because they missed
+/// the refutation. The next push/pull corrects their entries.
+bool isRefutedReport(const ClusterSnapshot& snapshot, const Symptom& symptom) {
     const auto member = snapshot.matrix().findMember(symptom.node);
-    if (symptom.kind != Fact::ReportedSuspect || !member || !snapshot.isResponding(*member)) {
+    const bool isPeerReport = Facts{Fact::ReportedSuspect, Fact::ReportedDead}.has(symptom.kind);
+    if (!isPeerReport || !member || !snapshot.isResponding(*member)) {
         return false;
     }
     const ObserversByState sides = snapshot.observersByState(*member);
@@ -222,8 +223,9 @@ bool isRefutedSuspicion(const ClusterSnapshot& snapshot, const Symptom& symptom)
         }
         return newest;
     };
-    return !sides.suspect.empty() && sides.suspect.size() < sides.alive.size() &&
-           findNewest(sides.suspect) < findNewest(sides.alive);
+    const auto& reporters = symptom.kind == Fact::ReportedDead ? sides.dead : sides.suspect;
+    return !reporters.empty() && reporters.size() < sides.alive.size() &&
+           findNewest(reporters) < findNewest(sides.alive);
 }
 
 /// Returns true if the node has restarted and rejoined, and a few peers may have missed that
@@ -292,7 +294,7 @@ void reportSuspectedNodes(const RuleContext& context, Reporter& out) {
             const base::Duration graceTime =
                 facts.has(Fact::PortClosed) ? kExitGraceTime : kRefuteTime;
             if (snapshot.now() < since + graceTime ||
-                (symptoms.size() == 1 && isRefutedSuspicion(snapshot, *main))) {
+                (symptoms.size() == 1 && isRefutedReport(snapshot, *main))) {
                 finding.markTentative();
             }
         }

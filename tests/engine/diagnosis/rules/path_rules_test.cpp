@@ -287,6 +287,26 @@ TEST(PathEvidence, LossyNodeExplainsMissedRefutation) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+TEST(PathEvidence, DeadEntryAfterMissedRefutationIsReportedOnlyIfItOutlastsPushPull) {
+    test::AnalyzerFixture scenario;
+    const std::vector<std::string> nodes{"a", "b", "c", "d", "e"};
+    const auto poll = [&](int rounds) {
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s).pollRound(nodes, [](test::ViewBuilder& view) {
+                const bool isStale = view.build()->observer == "a";
+                view.row("b", isStale ? wire::NodeState::Dead : wire::NodeState::Alive,
+                         isStale ? 1 : 2);
+            });
+            scenario.status();
+        }
+    };
+    scenario.pollRound(nodes).status();
+    poll(12);
+    EXPECT_EQ(scenario.status().headline.health, Health::Converging) << scenario.dump();
+    poll(16);
+    EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node marked down by peers: b");
+}
+
 TEST(PathEvidence, RefusedTcpIsBlockedOnlyIfOtherNodesCanBePolled) {
     const std::vector<std::string> all{"a", "b", "c", "d"};
     const auto countBlocked = [&all](const std::vector<std::string>& refusing) {
