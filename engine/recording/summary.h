@@ -49,13 +49,13 @@ struct LeaderInterval {
     TimeRange time;
     /// The name or Raft address of the leader. Empty if there was none, or none was known.
     std::string leader = {};
-    /// True if there was no leader, and the loss of the quorum was a critical finding.
+    /// True if there was no leader; see diagnosis::RaftSummary::isLeaderless.
     bool isOutage = false;
 
     bool operator==(const LeaderInterval&) const = default;
 };
 
-/// The leaders of one Consul datacenter or Nomad region whose HTTP API has answered.
+/// The leaders of one Consul datacenter or Nomad region.
 struct LeaderLane {
     std::string site;
     std::vector<LeaderInterval> intervals;

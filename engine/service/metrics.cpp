@@ -207,6 +207,22 @@ void addServerMetrics(MetricWriter& out, const ClusterStatus& status) {
     }
 }
 
+/// A site whose leader is unknown has no series.
+void addLeaderMetrics(MetricWriter& out, const ClusterStatus& status) {
+    constexpr std::size_t kMaxLeaderSeries = 20;
+    std::size_t count = 0;
+    for (const diagnosis::PoolSummary& pool : status.pools) {
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            const bool isKnown = !raft.leader.empty() || raft.isLeaderless;
+            if (isKnown && count < kMaxLeaderSeries) {
+                ++count;
+                out.add({"raft_has_leader", "Whether the datacenter or region has a Raft leader."},
+                        !raft.isLeaderless, {{"datacenter", raft.site}});
+            }
+        }
+    }
+}
+
 void addIncidentCounts(MetricWriter& out, std::span<const Incident> incidents) {
     std::map<std::pair<std::string_view, diagnosis::Severity>, std::size_t> counts;
     for (const diagnosis::CauseCode code : products::all().causes()) {
@@ -344,6 +360,7 @@ void addDiagnosisMetrics(MetricWriter& out, const ClusterState& cluster) {
         addNodeCounts(out, status);
         addPartitionMetrics(out, status);
         addServerMetrics(out, status);
+        addLeaderMetrics(out, status);
         addPingMetrics(out, cluster);
     }
     // The details come last, so that only they can reach the series limit.

@@ -8174,20 +8174,12 @@
             <translation>未检查 Raft：已关闭 HTTP API 查询</translation>
         </message>
     <message>
-            <source>Raft not checked: cannot query the URL of the Raft API: {0}</source>
-            <translation>未检查 Raft：无法查询 Raft API 的 URL：{0}</translation>
-        </message>
-    <message>
             <source>Raft not checked: found no HTTP API that lists these servers. To check the leader, connect through an agent&apos;s host or set the Raft API.</source>
             <translation>未检查 Raft：未找到列出这些服务器的 HTTP API。要检查 leader，请通过 agent 所在的主机连接，或设置 Raft API。</translation>
         </message>
     <message>
             <source>Leader according to the HTTP API: {0}</source>
             <translation>HTTP API 报告的 leader：{0}</translation>
-        </message>
-    <message>
-            <source>Raft in {0}: not bootstrapped</source>
-            <translation>{0} 的 Raft：尚未引导</translation>
         </message>
     <message>
             <source>Raft in {0}: leader {1}, peers {2}</source>
@@ -9766,20 +9758,12 @@
             <translation>{0} 的 leader</translation>
         </message>
     <message>
-            <source>No quorum</source>
-            <translation>未达到法定人数</translation>
-        </message>
-    <message>
             <source>The program sends broadcasts and can lose some, because the local node does not relay them.</source>
             <translation>该程序会发送广播，而本地节点不会转发广播，因此部分广播可能丢失。</translation>
         </message>
     <message>
             <source>If the program sends broadcasts, such as forwarded writes, it can lose some, because the local node does not relay them.</source>
             <translation>如果该程序发送广播（例如转发的写请求），由于本地节点不会转发广播，部分广播可能丢失。</translation>
-        </message>
-    <message>
-            <source>Raft in {0}: no known leader</source>
-            <translation>{0} 的 Raft：没有已知的 leader</translation>
         </message>
     <message>
             <source>Listed as a Raft peer by at least one server</source>
@@ -10110,6 +10094,66 @@
     <message>
             <source>Serf statuses: one agent sampled for each of up to {0} nodes, so a node stuck in leaving can be missed</source>
             <translation>Serf 状态：最多查询 {0} 个节点，每个节点只抽查一个 agent，因此可能遗漏卡在“正在离开”状态的节点</translation>
+        </message>
+    <message>
+            <source>Group {0} has the leader of {1}: {2}</source>
+            <translation>{1} 的 leader 在第 {0} 组：{2}</translation>
+        </message>
+    <message>
+            <source>Raft in {0}: no leader</source>
+            <translation>{0} 的 Raft：无 leader</translation>
+        </message>
+    <message>
+            <source>Raft in {0}: leader unknown</source>
+            <translation>{0} 的 Raft：leader 未知</translation>
+        </message>
+    <message>
+            <source>Check that the servers have a leader and that their RPC port is reachable. On a server, run: {0}</source>
+            <translation>请检查服务器是否有 leader，以及其 RPC 端口是否可达。在服务器上运行：{0}</translation>
+        </message>
+    <message>
+            <source>Check the HTTP API at {0} and the log of its agent. On a server, run: {1}</source>
+            <translation>请检查 {0} 的 HTTP API 及其 agent 的日志。在服务器上运行：{1}</translation>
+        </message>
+    <message>
+            <source>the configured URL</source>
+            <translation>所配置的 URL</translation>
+        </message>
+    <message>
+            <source>Leader unknown in {0}: the HTTP API no longer answers</source>
+            <translation>{0} 的 leader 未知：HTTP API 不再响应</translation>
+        </message>
+    <message>
+            <source>Last reported leader: {0}</source>
+            <translation>最后报告的 leader：{0}</translation>
+        </message>
+    <message>
+            <source>The query of the HTTP API at {0} failed: {1}</source>
+            <translation>查询 {0} 的 HTTP API 失败：{1}</translation>
+        </message>
+    <message>
+            <source>{0} was the leader of {1} at the last query before it failed</source>
+            <translation>在故障前的最后一次查询中，{0} 是 {1} 的 leader</translation>
+        </message>
+    <message>
+            <source>Raft: cannot query the URL of the Raft API: {0}</source>
+            <translation>Raft：无法查询 Raft API 的 URL：{0}</translation>
+        </message>
+    <message>
+            <source>Raft: cannot query the HTTP API at {0}: {1}</source>
+            <translation>Raft：无法查询 {0} 的 HTTP API：{1}</translation>
+        </message>
+    <message>
+            <source>about {0}</source>
+            <translation>约 {0}</translation>
+        </message>
+    <message>
+            <source>No leader in {0}</source>
+            <translation>{0} 没有 leader</translation>
+        </message>
+    <message>
+            <source>No leader</source>
+            <translation>无 leader</translation>
         </message>
 </context>
 <context>
@@ -14008,12 +14052,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1，不再检查</translation>
         </message>
     <message>
-            <source>No quorum</source>
-            <translation>未达到法定人数</translation>
-        </message>
-    <message>
             <source>Leader of %1</source>
             <translation>%1 的 leader</translation>
+        </message>
+    <message>
+            <source>No leader</source>
+            <translation>无 leader</translation>
         </message>
 </context>
 <context>

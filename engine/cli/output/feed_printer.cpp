@@ -69,8 +69,9 @@ bool isKnownPool(const diagnosis::ClusterStatus& status, const diagnosis::PoolSu
 }
 
 bool isKnownRaftState(const diagnosis::ClusterStatus& status, const diagnosis::RaftSummary& raft) {
-    const auto isSame = [&raft](const diagnosis::RaftSummary& old) {
-        return old.site == raft.site && old.leader == raft.leader && old.peers == raft.peers;
+    const auto isSame = [&raft](diagnosis::RaftSummary old) {
+        old.isPending = raft.isPending;
+        return old == raft;
     };
     return std::ranges::any_of(status.pools, [&isSame](const diagnosis::PoolSummary& pool) {
         return std::ranges::any_of(pool.raft, isSame);

@@ -152,6 +152,7 @@ void addStatusFields(JsonLine& json, const diagnosis::ClusterStatus& status) {
             sites.emplace_back()
                 .add("datacenter", raft.site)
                 .add("leader", raft.leader)
+                .add("leaderless", raft.isLeaderless)
                 .add("peers", raft.peers);
         }
         pools.emplace_back()

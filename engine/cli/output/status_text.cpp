@@ -260,6 +260,8 @@ std::string otherFindingsText(const diagnosis::Incident& incident, const WallAnc
         if (style.showAll) {
             text +=
                 findingTitleText(*finding, now, style.text) + findingDetailsText(*finding, style);
+        } else if (finding->isAlarm() && isOutage(incident.lead->cause)) {
+            text += "    " + findingTitleText(*finding, now, style.text);
         } else {
             ++omitted;
         }

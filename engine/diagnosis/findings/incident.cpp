@@ -144,6 +144,48 @@ SymptomsByCause takeExplainedSymptoms(FindingGroup& findings) {
     return symptoms;
 }
 
+/// Returns true if `finding` only restates the loss of nodes during `outage`.
+bool isConsequenceOf(const Finding& finding, const Finding& outage) {
+    const CauseCode cause = finding.cause;
+    if (!isConsequence(cause) || findRule(cause).kind != RuleKind::IndependentCause) {
+        return false;
+    }
+    // A finding that outlasts the outage needs an incident that is still active.
+    if (outage.state == FindingState::Resolved && finding.state != FindingState::Resolved) {
+        return false;
+    }
+    if (outage.until && (!finding.until || *finding.until > *outage.until + kGroupingWindow)) {
+        return false;
+    }
+    if (finding.since < outage.since - kGroupingWindow || finding.severity > outage.severity) {
+        return false;
+    }
+    const auto isCulprit = [&outage](const std::string& node) {
+        return std::ranges::count(outage.nodes, node) > 0;
+    };
+    if (cause == CauseCode::TooFewNodes) {
+        return !outage.nodes.empty();
+    }
+    return !finding.nodes.empty() && std::ranges::all_of(finding.nodes, isCulprit);
+}
+
+/// Moves the consequences of each outage from `findings` to the symptoms of that outage.
+void takeConsequences(FindingGroup& findings, SymptomsByCause& symptoms) {
+    FindingGroup outages = findings;
+    std::erase_if(outages, [](const Finding* each) { return !isOutage(each->cause); });
+    FindingGroup remaining;
+    for (const Finding* finding : findings) {
+        const auto outage = std::ranges::find_if(
+            outages, [finding](const Finding* each) { return isConsequenceOf(*finding, *each); });
+        if (outage == outages.end()) {
+            remaining.push_back(finding);
+        } else {
+            symptoms[(*outage)->id].push_back(finding);
+        }
+    }
+    findings = std::move(remaining);
+}
+
 Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms) {
     FindingGroup findings = causes;
     for (const Finding* cause : causes) {
@@ -154,7 +196,9 @@ Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms
     sortByStart(findings);
 
     Incident incident;
-    incident.id = std::ranges::min(findings, {}, &Finding::firedAt)->id;
+    // A consequence can become an incident of its own again, so it does not provide the ID.
+    const bool isOutageIncident = isOutage(causes.front()->cause);
+    incident.id = std::ranges::min(isOutageIncident ? causes : findings, {}, &Finding::firedAt)->id;
     incident.lead = std::ranges::max(causes, {}, [](const Finding* finding) {
         const bool isActive = finding->state == FindingState::Active;
         return std::tuple(isActive, isActive && !finding->isAcknowledged, finding->severity,
@@ -185,6 +229,7 @@ Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms
 std::vector<Incident> groupIncidents(std::vector<const Finding*> findings) {
     SymptomsByCause symptoms = takeExplainedSymptoms(findings);
     sortByStart(findings);
+    takeConsequences(findings, symptoms);
     FindingGroup crashLoops = findings;
     std::erase_if(crashLoops,
                   [](const Finding* each) { return each->cause != CauseCode::CrashLoop; });

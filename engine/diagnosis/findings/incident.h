@@ -46,8 +46,10 @@ struct Incident {
 ///     kIncidentGap (5 min) apart, unless both list nodes and have none in common.
 ///  4. An active symptom of a joint failure belongs to the incident of the dead nodes that it
 ///     lists, because the polling budget verifies a large group in parts.
+///  5. A consequence, such as a lost server or too few nodes, belongs to the incident of the outage
+///     within which it lies, give or take kGroupingWindow. It never leads or provides the ID.
 ///
-/// A later finding therefore never moves a resolved one under another cause.
+/// A later finding therefore never moves a resolved one under another cause, except by rule 5.
 ///
 /// `since` and `until` must be on one clock. A finding without `until` has no end. The result has
 /// the active incidents first, then the more severe ones, outages, confirmed causes, and the newer

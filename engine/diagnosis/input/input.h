@@ -149,6 +149,11 @@ struct RaftQueried {
     /// Raft addresses, as "HOST:PORT". `leader` is empty if the server has no leader.
     std::string leader = {};
     std::vector<std::string> peers = {};
+    /// True if `error` is a timeout after the API had accepted the connection.
+    bool isStalled = false;
+    /// For an answer from the user's URL, the address that answered, or for loopback the gossip
+    /// address of the agent on this host. Otherwise empty.
+    base::Endpoint urlHost = {};
 
     bool isFromUrl() const { return agent.ip.empty(); }
 };

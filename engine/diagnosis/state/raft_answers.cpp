@@ -1,5 +1,7 @@
 #include "engine/diagnosis/state/raft_answers.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/limits.h"
 
 namespace swimscope::diagnosis {
@@ -13,12 +15,23 @@ void RaftAnswers::add(base::Instant now, const RaftQueried& result) {
     std::erase_if(byAgent, [&](const auto& entry) {
         return entry.first == result.agent || !entry.second.isCurrent(now);
     });
-    if (result.isFromUrl()) {
-        urlError = result.error;
+    failures.erase(result.agent);
+    if (!result.error) {
+        if (byAgent.size() < kMaxRaftTargets) {
+            byAgent.emplace(result.agent, Answer{result, now});
+        }
+        return;
     }
-    if (!result.error && byAgent.size() < kMaxRaftTargets) {
-        byAgent.emplace(result.agent, Answer{result, now});
+    if (failures.size() == kMaxRaftTargets) {
+        failures.erase(std::ranges::min_element(
+            failures, {}, [](const auto& entry) { return entry.second.receivedAt; }));
     }
+    failures.emplace(result.agent, Answer{result, now});
+}
+
+const RaftQueried* RaftAnswers::findFailure(const base::Endpoint& agent) const {
+    const auto found = failures.find(agent);
+    return found == failures.end() ? nullptr : &found->second.result;
 }
 
 }  // namespace swimscope::diagnosis

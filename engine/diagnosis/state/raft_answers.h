@@ -16,14 +16,16 @@ struct RaftAnswers {
         bool isCurrent(base::Instant now) const;
     };
 
-    /// Stores an answer. An error removes the agent's previous answer.
+    /// Stores a result, which replaces the agent's previous answer or failure.
     void add(base::Instant now, const RaftQueried& result);
+    /// Returns the last query of an API if it failed, or else null. See RaftQueried::agent.
+    const RaftQueried* findFailure(const base::Endpoint& agent) const;
 
     RaftQueryingChanged querying;
     /// By RaftQueried::agent. At most kMaxRaftTargets.
     std::map<base::Endpoint, Answer> byAgent;
-    /// The reason why the last query of the user's URL failed.
-    std::optional<base::Phrase> urlError;
+    /// The last query of each API for which it failed, with the same keys and limit.
+    std::map<base::Endpoint, Answer> failures;
 };
 
 }  // namespace swimscope::diagnosis

@@ -63,12 +63,12 @@ Phrase formatPool(const PoolSummary& pool) {
 
 Phrase formatRaft(const RaftSummary& raft) {
     constexpr std::size_t kMaxListedPeers = 9;
-    if (raft.leader.empty() && raft.peers.empty()) {
-        return phrase("Raft in {0}: not bootstrapped", raft.site);
+    if (raft.isLeaderless) {
+        return phrase("Raft in {0}: no leader", raft.site);
     }
     // Only a leader knows the current peers. A server that was cut off may list removed ones.
     if (raft.leader.empty()) {
-        return phrase("Raft in {0}: no known leader", raft.site);
+        return phrase("Raft in {0}: leader unknown", raft.site);
     }
     return phrase("Raft in {0}: leader {1}, peers {2}", raft.site, raft.leader,
                   formatList(raft.peers, kMaxListedPeers));

@@ -7,16 +7,19 @@
 
 namespace swimscope::diagnosis {
 
-/// What the HTTP API reports about one Consul datacenter or Nomad region. A server appears with its
-/// node name, or with its Raft address if gossip does not know that address. Both are untrusted.
+/// The current value of the leader series of one Consul datacenter or Nomad region: a name, none,
+/// or unknown. Every display of the leader derives from it. A server appears with its node name, or
+/// with its Raft address if gossip does not know that address. Both are untrusted.
 struct RaftSummary {
     std::string site;
-    /// Empty if no answer names a leader.
+    /// Empty if there is no leader, or if it is unknown. Never a server that does not respond.
     std::string leader = {};
     /// Sorted, and including the non-voters. Without a leader, the peers of all answers.
     std::vector<std::string> peers = {};
     /// True if `leader` is empty, but the next answers may show that this was only an election.
     bool isPending = false;
+    /// True if there is no leader. False in a recording of version 0.7.0.
+    bool isLeaderless = false;
 
     bool operator==(const RaftSummary&) const = default;
 };
@@ -45,8 +48,8 @@ struct PoolSummary {
     bool hasServers = false;
     /// True if the product calls the `datacenters` regions.
     bool hasRegions = false;
-    /// The sites for which the HTTP API has answered. A site in two pools is listed in its LAN
-    /// pool.
+    /// The sites that have no leader, or for which the HTTP API has answered in this session. A
+    /// site in two pools is listed in its LAN pool.
     std::vector<RaftSummary> raft = {};
 
     bool operator==(const PoolSummary&) const = default;

@@ -10,7 +10,7 @@ std::unique_ptr<ProductTracker> RaftProduct::makeServerTracker() const {
 
 std::vector<Rule> RaftProduct::makeRules() const {
     std::vector<Rule> rules = SerfProduct::makeRules();
-    rules.insert(rules.end(), {makeNoQuorumRule(), makeServerLostRule(),
+    rules.insert(rules.end(), {makeNoQuorumRule(), makeLeaderUnknownRule(), makeServerLostRule(),
                                makeBootstrapMismatchRule(), makeDatacenterMismatchRule()});
     return rules;
 }

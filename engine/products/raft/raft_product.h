@@ -19,6 +19,7 @@ public:
 };
 
 Rule makeNoQuorumRule();
+Rule makeLeaderUnknownRule();
 Rule makeServerLostRule();
 Rule makeBootstrapMismatchRule();
 Rule makeDatacenterMismatchRule();

@@ -98,14 +98,20 @@ std::optional<RaftReport> readRaftReport(const Observations& observed, const Sit
     if (answers.empty()) {
         return std::nullopt;
     }
-    const auto* best = std::ranges::max(answers, {}, [&directory](const auto* answer) {
+    const auto* best = std::ranges::max(answers, {}, [&](const auto* answer) {
         const std::string leader = directory.findName(answer->result.leader);
         const bool isFromLeader = !leader.empty() && leader == directory.findSender(answer->result);
         // Leaders rank by name, so that those of two separate Raft clusters do not alternate.
-        return std::tuple(!leader.empty(), isFromLeader ? leader : "", answer->receivedAt);
+        return std::tuple(!leader.empty(), site.isResponding(leader), isFromLeader ? leader : "",
+                          answer->receivedAt);
     });
     RaftReport report{.leader = directory.findName(best->result.leader),
                       .receivedAt = best->receivedAt};
+    for (const RaftAnswers::Answer* answer : answers) {
+        const RaftQueried& result = answer->result;
+        const base::Endpoint& host = result.isFromUrl() ? result.urlHost : result.agent;
+        report.sources.push_back({result.agent, host.ip.unmapped()});
+    }
     if (!report.leader.empty()) {
         answers = {best};
     }

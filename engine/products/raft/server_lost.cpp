@@ -41,7 +41,7 @@ void reportLostServer(const RuleContext& context, const Site& site, const std::s
                       FindingBuilder& finding) {
     const ClusterSnapshot& snapshot = context.snapshot;
     const MemberStatus& server = *findStatus(snapshot, name);
-    finding.culprit(name).evidence(site.describeServers());
+    finding.culprit(name).evidence(site.describeLoss(name));
     dateOutage(snapshot, {name}, finding);
     if (server.verdict() != Verdict::Alive && server.isStartTimeEstimated()) {
         finding.markStartUnobserved();

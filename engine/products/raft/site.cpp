@@ -1,6 +1,7 @@
 #include "engine/products/raft/site.h"
 
 #include <charconv>
+#include <iterator>
 #include <map>
 #include <set>
 
@@ -343,11 +344,24 @@ std::vector<Phrase> Site::describeServers() const {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), untagged));
     }
     if (hasLeader()) {
-        lines.push_back(phrase("Leader according to the HTTP API: {0}", api->leader));
+        lines.push_back(phrase("Leader according to the HTTP API: {0}", raft.leader));
     } else if (!api) {
         lines.push_back(phrase("The leader was not checked. To check it, run: {0}",
                                traits().servers->raftPeersCommand));
     }
+    return lines;
+}
+
+std::vector<Phrase> Site::describeLoss(const std::string& server) const {
+    std::vector<Phrase> lines;
+    if (std::ranges::count(failedLeaders, server) > 0) {
+        lines.push_back(
+            phrase("{0} was the leader of {1} at the last query before it failed", server, name));
+    }
+    if (!responding.empty()) {
+        lines.push_back(phrase("Remaining servers in {0}: {1}", name, formatList(responding, 6)));
+    }
+    std::ranges::copy(describeServers(), std::back_inserter(lines));
     return lines;
 }
 

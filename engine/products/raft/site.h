@@ -13,6 +13,14 @@ namespace swimscope::products {
 /// Consul's default `raft_multiplier` of 5.
 inline constexpr base::Duration kElectionTime = std::chrono::seconds(20);
 
+/// An HTTP API that has answered.
+struct RaftSource {
+    /// See RaftQueried::agent.
+    base::Endpoint agent;
+    /// The IP address of the agent behind the API. Empty if unknown.
+    base::IpAddress host;
+};
+
 /// What the HTTP API reports about one site. Servers are named as in RaftSummary.
 struct RaftReport {
     /// Empty if no answer names a leader.
@@ -23,6 +31,7 @@ struct RaftReport {
     std::vector<std::string> silentPeers = {};
     std::vector<std::string> leaderlessServers = {};
     base::Instant receivedAt{};
+    std::vector<RaftSource> sources = {};
 
     bool lacksPeers() const { return !peers.empty() && 2 * silentPeers.size() >= peers.size(); }
 };
@@ -63,6 +72,16 @@ struct Site {
 
     // SiteTracker sets the remaining fields.
     std::optional<RaftReport> api;
+    /// The value of the leader series.
+    RaftSummary raft;
+    /// The last leader that the HTTP API named in this session, or empty.
+    std::string lastLeader;
+    /// The entries of `lost` that were the leader when they failed.
+    std::vector<std::string> failedLeaders;
+    /// Without an answer: the failed query of an API that is expected to answer.
+    std::optional<RaftQueried> failedQuery;
+    /// Since when an API that had answered has been failing, although its agent responds.
+    std::optional<base::Instant> silentSince;
     /// Undecided means that the HTTP API reports no leader, but an election may be running.
     /// Unconfirmed means that this has lasted, but too few servers have answered.
     enum class Outage : std::uint8_t {
@@ -82,9 +101,13 @@ struct Site {
     /// Returns the number of servers that have not left, or `expect` if that is larger.
     std::size_t size() const { return std::max(expect, responding.size() + failed.size()); }
     bool hasMajority() const { return 2 * largestGroup.size() > size(); }
-    bool hasLeader() const { return api && !api->leader.empty(); }
+    /// Returns true if the HTTP API names a leader, which may have failed since.
+    bool isLeaderNamed() const { return api && !api->leader.empty(); }
+    bool hasLeader() const { return !raft.leader.empty(); }
     /// Returns the evidence lines about the servers.
     std::vector<Phrase> describeServers() const;
+    /// Returns the evidence lines about the effect of the loss of `server`.
+    std::vector<Phrase> describeLoss(const std::string& server) const;
 };
 
 /// Returns the running node that has the ID and the address of the lost server `name`, or null.

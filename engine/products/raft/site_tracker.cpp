@@ -18,24 +18,121 @@ constexpr std::chrono::seconds kMaxElectionDatingGap{15};
 /// with the removal from Raft.
 constexpr std::chrono::seconds kRaftReconcileInterval{60};
 
+/// The time for which an answer is current: two and a half query intervals.
+constexpr std::chrono::seconds kTermLifetime{25};
+constexpr std::size_t kMaxTerms = 16;
+
+/// Returns when a server that does not respond stopped responding.
+base::Instant findFailureTime(const ClusterSnapshot& snapshot, const MemberStatus& server) {
+    if (const auto& absence = server.history()->currentAbsence) {
+        return absence->from;
+    }
+    if (server.verdict() == Verdict::Alive) {
+        return snapshot.now();
+    }
+    return server.history()->failedAt.value_or(server.verdictSince());
+}
+
 base::Instant findLastServerFailure(const ClusterSnapshot& snapshot, const Site& site) {
     base::Instant last = base::Instant::min();
     for (const std::string& name : site.lost) {
-        const MemberStatus& server = *findStatus(snapshot, name);
-        if (const auto& absence = server.history()->currentAbsence) {
-            last = std::max(last, absence->from);
-        } else if (server.verdict() == Verdict::Alive) {
-            return snapshot.now();
-        } else {
-            last = std::max(last, server.history()->failedAt.value_or(server.verdictSince()));
-        }
+        last = std::max(last, findFailureTime(snapshot, *findStatus(snapshot, name)));
     }
     return last;
 }
 
+bool isMajorityLeaderless(const Site& site) {
+    return site.api && 2 * site.api->leaderlessServers.size() > site.responding.size();
+}
+
+/// Returns true if the latest answer is from after the failure of the leader, and has no successor.
+bool awaitsSuccessor(const ClusterSnapshot& snapshot, const Site& site) {
+    if (!site.api || std::ranges::count(site.failedLeaders, site.lastLeader) == 0) {
+        return false;
+    }
+    const base::Instant failedAt =
+        findFailureTime(snapshot, *findStatus(snapshot, site.lastLeader));
+    // A leader that is still named after an election's time has lost only its gossip.
+    return site.api->receivedAt > failedAt && site.api->receivedAt < failedAt + kElectionTime;
+}
+
+RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evidence,
+                            const Site& site) {
+    RaftSummary raft{.site = site.name, .isPending = site.outage == Site::Outage::Undecided};
+    if (site.api) {
+        raft.peers = site.api->peers;
+    }
+    // The followers of a failed leader name it until their heartbeat timeout.
+    if (site.isLeaderNamed() &&
+        (site.isResponding(site.api->leader) || !findStatus(snapshot, site.api->leader))) {
+        raft.leader = site.api->leader;
+        return raft;
+    }
+    // Servers also appear to fail while this host loses its access to the cluster.
+    if (evidence.cluster.hasAny({Fact::NoNodeResponds, Fact::ContactFading})) {
+        return raft;
+    }
+    raft.isLeaderless = site.outage == Site::Outage::Confirmed || isMajorityLeaderless(site) ||
+                        awaitsSuccessor(snapshot, site);
+    return raft;
+}
+
+enum class AgentState : std::uint8_t { Unknown, Down, Responding };
+
+/// Returns the best state of the agents of `site` that have the IP address `host`.
+AgentState findAgentState(const ClusterSnapshot& snapshot, const Site& site,
+                          const base::IpAddress& host) {
+    AgentState state = AgentState::Unknown;
+    for (std::size_t member = 0; member < snapshot.memberCount() && !host.empty(); ++member) {
+        const MemberStatus& node = snapshot.status(member);
+        const bool isSiteAgent = node.role()->isAgent && node.role()->site() == site.name;
+        if (!isSiteAgent || node.isSwimscopeNode() || node.address().ip.unmapped() != host) {
+            continue;
+        }
+        if (node.verdict() == Verdict::Alive && !node.history()->currentAbsence) {
+            return AgentState::Responding;
+        }
+        state = AgentState::Down;
+    }
+    return state;
+}
+
+/// Returns the failed query of an API that has answered before, unless its agent is down.
+const RaftQueried* findFailedSource(const Observations& observed, const Site& site,
+                                    const RaftReport& lastReport) {
+    for (const RaftSource& source : lastReport.sources) {
+        const RaftQueried* query = observed.store.raft.findFailure(source.agent);
+        if (!query) {
+            continue;
+        }
+        const AgentState agent = findAgentState(observed.snapshot, site, source.host);
+        // A URL can lead to a proxy or a load balancer instead of an agent.
+        if (agent == AgentState::Responding ||
+            (agent == AgentState::Unknown && query->isFromUrl())) {
+            return query;
+        }
+    }
+    return nullptr;
+}
+
+/// Returns the failed query of the user's URL, or of an API that accepts connections. A closed or
+/// filtered port is normal.
+const RaftQueried* findUnexpectedFailure(const Observations& observed, const Site& site) {
+    for (const auto& [agent, failure] : observed.store.raft.failures) {
+        if (failure.result.isFromUrl()) {
+            return &failure.result;
+        }
+        if (failure.result.isStalled &&
+            findAgentState(observed.snapshot, site, agent.ip) == AgentState::Responding) {
+            return &failure.result;
+        }
+    }
+    return nullptr;
+}
+
 Site::Outage classifyOutage(const Site& site, std::optional<base::Instant> leaderlessSince) {
     using enum Site::Outage;
-    if (site.hasLeader() || site.isUnobserved) {
+    if (site.isLeaderNamed() || site.isUnobserved) {
         return None;
     }
     if (!site.hasMajority() || site.hasNeverElected) {
@@ -47,8 +144,7 @@ Site::Outage classifyOutage(const Site& site, std::optional<base::Instant> leade
     if (site.api->receivedAt < *leaderlessSince + kLeaderlessTime) {
         return Undecided;
     }
-    const bool isMajorityView = 2 * site.api->leaderlessServers.size() > site.responding.size();
-    if (isMajorityView || site.api->lacksPeers()) {
+    if (isMajorityLeaderless(site) || site.api->lacksPeers()) {
         return Confirmed;
     }
     // The minority of a partition has no leader, which shows nothing about the majority.
@@ -83,11 +179,11 @@ void requestServerProbes(const Observations& observed, const Site& site, Evidenc
 
 /// Returns true if the server failed with a group of nodes that may be running behind a partition.
 bool isPartOfJointFailure(const MemberStatus& server, const Evidence& evidence) {
-    const auto findFailureTime = [](const MemberStatus& node) {
+    const auto findVerdictTime = [](const MemberStatus& node) {
         return node.history()->failedAt.value_or(node.verdictSince());
     };
     return std::ranges::any_of(evidence.nodesWith({Fact::FailedTogether}), [&](const auto* peer) {
-        return std::chrono::abs(findFailureTime(peer->status) - findFailureTime(server)) <=
+        return std::chrono::abs(findVerdictTime(peer->status) - findVerdictTime(server)) <=
                kGroupingWindow;
     });
 }
@@ -126,29 +222,25 @@ void addSiteEvidence(const ClusterSnapshot& snapshot, const Site& site, Evidence
         }
         server.facts.add(LeaderConfirmed, isStable);
         server.facts.add(RemovalUnsafe, !isStable);
-        server.impact = site.describeServers();
-        if (!site.responding.empty()) {
-            server.impact.insert(
-                server.impact.begin(),
-                phrase("Remaining servers in {0}: {1}", site.name, formatList(site.responding, 6)));
-        }
+        server.impact = site.describeLoss(name);
     }
     for (const std::string& name : site.untagged) {
         factsOf(name).add(RemovalUnsafe, !isStable);
     }
-    if (site.api) {
-        site.pool->summary.raft.push_back(
-            {site.name, site.api->leader, site.api->peers, site.outage == Site::Outage::Undecided});
+}
+
+Phrase describeFailedQuery(const Site& site) {
+    const RaftQueried& query = *site.failedQuery;
+    if (query.isFromUrl()) {
+        return phrase("Raft: cannot query the URL of the Raft API: {0}", *query.error);
     }
+    return phrase("Raft: cannot query the HTTP API at {0}: {1}", query.agent.toString(),
+                  *query.error);
 }
 
 Phrase explainUncheckedRaft(base::Instant now, const RaftAnswers& answers) {
     if (!answers.querying.isEnabled) {
         return phrase("Raft not checked: the query of the HTTP API is turned off");
-    }
-    if (answers.urlError) {
-        return phrase("Raft not checked: cannot query the URL of the Raft API: {0}",
-                      *answers.urlError);
     }
     const auto isLocalAnswer = [now](const auto& entry) {
         return entry.second.isCurrent(now) && entry.second.result.isFromLoopback;
@@ -192,6 +284,12 @@ void SiteTracker::update(const Observations& observed, Evidence& evidence,
         reportElection(observed, site, record, changes);
         trackAnswers(snapshot.now(), site, record);
         trackOutage(snapshot, site, record);
+        trackTerms(snapshot, site, record);
+        trackSilence(observed, site, record);
+        site.raft = summarizeLeader(snapshot, evidence, site);
+        if (record.lastReport || site.raft.isLeaderless) {
+            site.pool->summary.raft.push_back(site.raft);
+        }
         trackPeerSet(snapshot, site, record);
         addSiteEvidence(snapshot, site, evidence);
     }
@@ -218,7 +316,7 @@ void SiteTracker::reportElection(const Observations& observed, const Site& site,
             record.polledAt = std::max(record.polledAt, view.receivedAt);
         }
     }
-    if (!site.hasLeader()) {
+    if (!site.isLeaderNamed()) {
         return;
     }
     // Announcements also show reelections, so they are the only source of changes if they work.
@@ -240,7 +338,7 @@ void SiteTracker::trackAnswers(base::Instant now, Site& site, Record& record) {
         return;
     }
     record.lastReport = site.api;
-    if (site.hasLeader()) {
+    if (site.isLeaderNamed()) {
         record.leaderlessSince.reset();
     } else if (!record.leaderlessSince) {
         record.leaderlessSince = site.api->receivedAt;
@@ -249,7 +347,7 @@ void SiteTracker::trackAnswers(base::Instant now, Site& site, Record& record) {
 
 void SiteTracker::trackOutage(const ClusterSnapshot& snapshot, Site& site, Record& record) {
     site.outage = classifyOutage(site, record.leaderlessSince);
-    if (site.hasLeader()) {
+    if (site.isLeaderNamed()) {
         // A follower names a lost leader until its heartbeat timeout.
         record.decidedAt = std::max(record.decidedAt, site.api->receivedAt - kElectionTime);
     }
@@ -273,11 +371,61 @@ void SiteTracker::trackOutage(const ClusterSnapshot& snapshot, Site& site, Recor
     }
 }
 
+void SiteTracker::trackTerms(const ClusterSnapshot& snapshot, Site& site, Record& record) {
+    std::vector<Term>& terms = record.terms;
+    if (site.isLeaderNamed()) {
+        if (terms.empty() || terms.back().leader != site.api->leader) {
+            terms.push_back({site.api->leader, site.api->receivedAt, site.api->receivedAt});
+        }
+        terms.back().until = std::max(terms.back().until, site.api->receivedAt);
+    }
+    if (terms.size() > kMaxTerms) {
+        terms.erase(terms.begin());
+    }
+    if (terms.empty()) {
+        return;
+    }
+    site.lastLeader = terms.back().leader;
+    for (const std::string& name : site.lost) {
+        const MemberStatus& server = *findStatus(snapshot, name);
+        // A leader transfers its leadership before a graceful leave.
+        if (server.verdict() == Verdict::Left && !server.history()->failedAt) {
+            continue;
+        }
+        const base::Instant failedAt = findFailureTime(snapshot, server);
+        const auto term = std::find_if(terms.rbegin(), terms.rend(), [failedAt](const Term& each) {
+            return each.from <= failedAt;
+        });
+        if (term != terms.rend() && term->leader == name &&
+            failedAt < term->until + kTermLifetime) {
+            site.failedLeaders.push_back(name);
+        }
+    }
+}
+
+void SiteTracker::trackSilence(const Observations& observed, Site& site, Record& record) {
+    const std::optional<base::Instant> since = std::exchange(record.silentSince, std::nullopt);
+    if (site.api) {
+        return;
+    }
+    const RaftQueried* query =
+        record.lastReport ? findFailedSource(observed, site, *record.lastReport) : nullptr;
+    if (query) {
+        record.silentSince = since.value_or(observed.snapshot.now());
+        site.silentSince = record.silentSince;
+    } else {
+        query = findUnexpectedFailure(observed, site);
+    }
+    if (query) {
+        site.failedQuery = *query;
+    }
+}
+
 void SiteTracker::trackPeerSet(const ClusterSnapshot& snapshot, Site& site, Record& record) {
     auto earlier = std::exchange(record.outsideRaftSince, {});
     // A peer that gossip does not know may be any of the servers.
     const auto isUnknown = [&snapshot](const auto& peer) { return !findStatus(snapshot, peer); };
-    if (!site.hasLeader() || std::ranges::any_of(site.api->peers, isUnknown)) {
+    if (!site.isLeaderNamed() || std::ranges::any_of(site.api->peers, isUnknown)) {
         return;
     }
     for (const std::string& name : site.largestGroup) {
@@ -300,12 +448,15 @@ Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) cons
     std::vector<std::string> leaderless;
     base::Duration age = std::chrono::seconds(1);
     for (const Site& site : m_sites) {
+        if (site.failedQuery) {
+            return {Check::Kind::Raft, Failed, describeFailedQuery(site)};
+        }
         if (!site.api) {
             unanswered.push_back(site.name);
         } else if (site.hasLeader()) {
             led.push_back(site.name);
             age = std::max(age, now - site.api->receivedAt);
-        } else if (site.outage == Site::Outage::Undecided) {
+        } else if (site.isLeaderNamed() || site.outage == Site::Outage::Undecided) {
             pending.push_back(site.name);
         } else {
             leaderless.push_back(site.name);
@@ -355,7 +506,7 @@ void SiteTracker::summarize(const ClusterStatus& status, const ObservationStore&
         total += site.size();
         expect += site.expect;
         if (site.hasLeader()) {
-            leaders.push_back(site.api->leader);
+            leaders.push_back(site.raft.leader);
         }
     }
     if (m_areServersCounted) {

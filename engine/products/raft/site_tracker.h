@@ -16,6 +16,13 @@ namespace swimscope::products {
 ///   API is no recovery. Fewer answers leave the outage unconfirmed.
 /// - Without an answer, there is an outage if no group has a responding majority of Site::size(),
 ///   or if no leader was ever announced. A quorum that was lost through removals goes unseen.
+///
+/// It also computes the leader series, Site::raft:
+///
+/// - A name, if the API names a server that responds or that gossip does not know.
+/// - None during a confirmed outage, if most responding servers report no leader, or if an answer
+///   from after the failure of the leader names no successor.
+/// - Otherwise unknown. A single server without a leader may be restarting or cut off.
 class SiteTracker final : public ProductTracker {
 public:
     void handleView(const poller::MemberView&) override {}
@@ -29,8 +36,18 @@ public:
     static std::span<const ForeignAgent> listForeignAgents(const RuleContext& context);
 
 private:
+    /// The first and the last of the consecutive answers that named one leader.
+    struct Term {
+        std::string leader;
+        base::Instant from;
+        base::Instant until;
+    };
     /// The earlier observations of one site.
     struct Record {
+        /// The latest terms, oldest first.
+        std::vector<Term> terms;
+        /// See Site::silentSince.
+        std::optional<base::Instant> silentSince;
         std::optional<RaftReport> lastReport;
         std::optional<base::Instant> leaderlessSince;
         /// The last leader that the API named. Empty after an outage, and unset at first.
@@ -50,6 +67,8 @@ private:
                                std::vector<Change>& changes);
     static void trackAnswers(base::Instant now, Site& site, Record& record);
     static void trackOutage(const ClusterSnapshot& snapshot, Site& site, Record& record);
+    static void trackTerms(const ClusterSnapshot& snapshot, Site& site, Record& record);
+    static void trackSilence(const Observations& observed, Site& site, Record& record);
     static void trackPeerSet(const ClusterSnapshot& snapshot, Site& site, Record& record);
     Check checkRaft(base::Instant now, const RaftAnswers& answers) const;
 

@@ -324,6 +324,8 @@ void map(Mapper& mapper, pb::RaftQueried& pb, diagnosis::RaftQueried& value) {
     PB_FIELD(is_from_loopback, isFromLoopback);
     PB_FIELD(leader, leader);
     PB_REPEATED(peers, peers);
+    PB_FIELD(is_stalled, isStalled);
+    PB_FIELD(url_host, urlHost);
 }
 
 void map(Mapper& mapper, pb::ConfiguredAgent& pb, diagnosis::ConfiguredAgent& value) {

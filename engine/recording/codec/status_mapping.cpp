@@ -15,6 +15,7 @@ void map(Mapper& mapper, pb::RaftSummary& pb, diagnosis::RaftSummary& value) {
     PB_FIELD(leader, leader);
     PB_REPEATED(peers, peers);
     PB_FIELD(is_pending, isPending);
+    PB_FIELD(is_leaderless, isLeaderless);
 }
 
 void map(Mapper& mapper, pb::PoolSummary& pb, diagnosis::PoolSummary& value) {

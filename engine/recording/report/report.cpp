@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
+#include <map>
 #include <span>
 
 #include "engine/base/format.h"
@@ -36,6 +37,21 @@ Phrase describeDuration(const FindingSpan& span) {
     const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return isExact ? length : phrase("at least {0}", length);
+}
+
+/// Rounds up to the interval in which the leader is queried.
+Phrase describePolledDuration(TimeRange time) {
+    using QueryIntervals = std::chrono::duration<std::int64_t, std::ratio<10>>;
+    const auto length =
+        std::max(std::chrono::ceil<QueryIntervals>(time.length()), QueryIntervals(1));
+    return phrase("about {0}", base::formatDuration(length));
+}
+
+bool hasOutageFinding(const Summary& summary, const std::string& site, TimeRange time) {
+    return std::ranges::any_of(summary.findings, [&](const FindingSpan& span) {
+        return isOutage(span.finding.cause) && span.finding.subject == site &&
+               overlaps(span.time, time);
+    });
 }
 
 Phrase describeEnd(const FindingSpan& span) {
@@ -151,6 +167,8 @@ private:
     Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
     Markup writeStoryEntry(const Markup& title, const FindingSpan& span) const;
     Markup writeStoryEntries(std::size_t number, const RecordedIncident& incident) const;
+    /// Lists the periods without a leader for which the report has no finding, such as elections.
+    Markup writeLeaderlessPeriods() const;
     /// Lists the outages, the leader changes, and then the other warnings and critical incidents.
     Markup writeStory() const;
     /// Collapses the lines beyond kVisibleEvidenceLines.
@@ -309,6 +327,34 @@ Markup ReportWriter::writeStoryEntries(std::size_t number, const RecordedInciden
     return element("div", {{"class", "incident"}}, entries);
 }
 
+Markup ReportWriter::writeLeaderlessPeriods() const {
+    std::multimap<base::WallTime, Markup> entries;
+    for (const LeaderLane& lane : m_summary.leaders) {
+        for (const LeaderInterval& interval : lane.intervals) {
+            if (!interval.isOutage || hasOutageFinding(m_summary, lane.site, interval.time)) {
+                continue;
+            }
+            const Phrase title = phrase("No leader in {0}", lane.site);
+            const Markup duration = element("b", text(describePolledDuration(interval.time)));
+            entries.emplace(interval.time.from,
+                            makeListEntry(Markup(formatTime(interval.time.from)),
+                                          text(title) + element("div", duration)));
+        }
+    }
+    const std::size_t total = entries.size();
+    while (entries.size() > kMaxReportedLeaderChanges) {
+        entries.erase(entries.begin());
+    }
+    Markup list;
+    for (const auto& [start, entry] : entries) {
+        list += entry;
+    }
+    if (entries.size() < total) {
+        list += note(phrase("The report lists the last {0} of {1} events.", entries.size(), total));
+    }
+    return list;
+}
+
 Markup ReportWriter::writeStory() const {
     Markup outages;
     Markup faults;
@@ -326,6 +372,7 @@ Markup ReportWriter::writeStory() const {
         story = element(
             "p", text(phrase("No warning or critical finding was active in the observed time.")));
     }
+    outages += writeLeaderlessPeriods();
     story += writeSection(
         phrase("Outages"), outages,
         note(phrase(

@@ -293,7 +293,7 @@ Markup TimelinePainter::drawLeaders(const LaneRow& row) const {
             continue;
         }
         drawnUntil[interval.isOutage] = left + width;
-        const std::string text = interval.isOutage ? m_language.render(base::phrase("No quorum"))
+        const std::string text = interval.isOutage ? m_language.render(base::phrase("No leader"))
                                                    : base::printableName(interval.leader);
         Markup bar =
             element("title", Markup(text)) + drawRect("", left, m_y + 1, width, kLaneHeight);

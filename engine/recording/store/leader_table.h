@@ -1,7 +1,6 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <string>
 
 #include "engine/diagnosis/status/cluster_status.h"
@@ -13,15 +12,13 @@ namespace swimscope::recording::storage {
 bool hasLeaderTable(Database& database);
 void ensureLeaderTable(Database& database);
 
-/// Writes the table. A site has rows from the first answer of its HTTP API, and its last row is
-/// left open.
+/// Writes the table. A row is one value of a diagnosis::RaftSummary. The current rows are left
+/// open.
 class LeaderSummarizer {
 public:
     /// `batch` must outlive the summarizer.
     explicit LeaderSummarizer(Batch& batch) : m_batch(batch) {}
 
-    /// Reads the sites of earlier sessions, whose outage may still last.
-    void resume(Database& database);
     void update(base::WallTime now, const diagnosis::ClusterStatus& status);
     void closeRows(base::WallTime at);
 
@@ -34,8 +31,8 @@ private:
     };
 
     Batch& m_batch;
-    /// The sites whose API has ever answered, each with its open row if it has one.
-    std::map<std::string, std::optional<State>> m_sites;
+    /// By site.
+    std::map<std::string, State> m_openRows;
 };
 
 }  // namespace swimscope::recording::storage

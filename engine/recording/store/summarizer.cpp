@@ -19,7 +19,6 @@ std::string toEnglishColumn(const base::Phrase& text) {
 }  // namespace
 
 void Summarizer::resume(Database& database) {
-    m_leaders.resume(database);
     closeOpenRows(queryObservedUntil(database));
 }
 

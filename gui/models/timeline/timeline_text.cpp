@@ -32,7 +32,7 @@ QString TimelineText::describeShares(const recording::StateShares& shares) {
 }
 
 QString TimelineText::leaderLabel(const recording::LeaderInterval& interval) {
-    return interval.isOutage ? tr("No quorum") : TextFormat::escapeName(interval.leader);
+    return interval.isOutage ? tr("No leader") : TextFormat::escapeName(interval.leader);
 }
 
 QString TimelineText::describeLeader(const recording::LeaderInterval& interval) {

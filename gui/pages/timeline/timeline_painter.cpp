@@ -273,7 +273,7 @@ void TimelinePainter::paintLeaders(const recording::LaneRow& row, double top, do
             const QRectF box = bar.adjusted(scaled(5), 0, -scaled(3), 0);
             const QString label = isOutage ? TimelineText::leaderLabel(interval)
                                            : m_scene.domain.shorten(NodeName(interval.leader));
-            // The end of a name identifies a server, but a part of "No quorum" means nothing.
+            // The end of a name identifies a server, but a part of "No leader" means nothing.
             const int minWidth = isOutage ? QFontMetrics(font).horizontalAdvance(label) + 1
                                           : scaled(kMinLeaderLabelWidth);
             if (box.width() >= minWidth) {

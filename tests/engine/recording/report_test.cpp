@@ -148,6 +148,19 @@ TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
                    "new tags"});
 }
 
+TEST_F(IncidentReport, ListsEachPeriodWithoutALeaderOnce) {
+    diagnosis::Finding& outage = addResolved(between(30min, 40min));
+    outage.cause = test::findCause("no-quorum");
+    outage.subject = "dc1";
+    summary.leaders = {{"dc1", {{between(30min + 5s, 40min), "", /*isOutage=*/true}}},
+                       {"dc2", {{between(31min, 31min + 13s), "", /*isOutage=*/true}}},
+                       {"dc3", {{between(31min, 32min)}}}};
+    render();
+    expectInOrder({"Outages", "No leader in dc2", "about 20 s"});
+    EXPECT_FALSE(has("No leader in dc1"));
+    EXPECT_FALSE(has("No leader in dc3"));
+}
+
 TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
     for (const auto start : {10min, 13min}) {
         const std::string name = std::to_string(start.count());

@@ -85,6 +85,16 @@ protected:
 };
 using Lines = std::vector<std::string>;
 
+TEST_F(Metrics, UnknownLeaderHasNoSeries) {
+    m_status.pools.emplace_back().raft = {
+        {.site = "dc1", .leader = "a"}, {.site = "dc2", .isLeaderless = true}, {.site = "dc3"}};
+    publish();
+    finishRound(1);
+    EXPECT_EQ(scrape("raft_has_leader"),
+              (Lines{"swimscope_raft_has_leader{cluster=\"prod\",datacenter=\"dc1\"} 1",
+                     "swimscope_raft_has_leader{cluster=\"prod\",datacenter=\"dc2\"} 0"}));
+}
+
 TEST_F(Metrics, VerdictsExistOnlyWhileTheyAreCurrent) {
     addDeadNode("restored");
     publish();
@@ -110,6 +120,10 @@ TEST_F(Metrics, TheWorstCaseOfAThousandNodesHasAtMost400SeriesAndEveryCount) {
         addFinding(products::all().causes()[i / 3 % products::all().causes().size()],
                    static_cast<Severity>(i % 3), "node-" + std::to_string(i));
         m_status.findings.back().since += std::chrono::minutes(i);
+        // The incident of an outage with culprits would include too-few-nodes.
+        if (isOutage(m_status.findings.back().cause)) {
+            m_status.findings.back().nodes.clear();
+        }
     }
     m_status.pools.emplace_back().hasServers = true;
     publish();

@@ -85,11 +85,26 @@ std::string formatGroupSizes(const NodeGroups& groups) {
     return groups.size() > kMaxGroupsInTitle ? sizes + " + ..." : sizes;
 }
 
+static void addLeaderGroups(const RuleContext& context, FindingBuilder& finding) {
+    const NodeGroups& groups = context.evidence.connectivity.groups;
+    for (const Pool& pool : context.evidence.pools) {
+        for (const RaftSummary& raft : pool.summary.raft) {
+            for (std::size_t i = 0; i < groups.size(); ++i) {
+                if (std::ranges::count(groups[i], raft.leader) > 0) {
+                    finding.evidence(phrase("Group {0} has the leader of {1}: {2}", i + 1,
+                                            raft.site, raft.leader));
+                }
+            }
+        }
+    }
+}
+
 void addGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
     for (std::size_t i = 0; i < groups.size(); ++i) {
         finding.evidence(phrase("Group {0}: {1}", i + 1, formatList(groups[i], 12)));
     }
+    addLeaderGroups(context, finding);
     const bool isTie = groups[0].size() == groups[1].size();
     for (std::size_t i = groups.size(); i-- > (isTie ? 0 : 1);) {
         finding.culprits(groups[i]);

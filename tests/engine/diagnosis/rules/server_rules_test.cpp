@@ -211,6 +211,167 @@ TEST(ServerRules, ReportsAnOutageAfter15SecondsWithoutALeader) {
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
 }
 
+RaftQueried makeRaftFailure(const std::string& agent, bool isStalled) {
+    return {.agent = makeRaftAnswer(agent, "").agent,
+            .error = base::verbatim("timed out"),
+            .isStalled = isStalled};
+}
+
+/// Returns three servers and the client c1, whose API has named s1 as the leader.
+ConsulPool observeLeaderThroughClient(test::AnalyzerFixture& scenario) {
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["c1"] = {{"role", "node"}, {"dc", "dc1"}};
+    pool.answers = {makeRaftAnswer("c1", "s1")};
+    pool.answers[0].isFromLoopback = true;
+    scenario.feed(RaftQueryingChanged{.isEnabled = true});
+    pollConsul(scenario, {pool});
+    return pool;
+}
+
+std::string describeLeader(test::AnalyzerFixture& scenario) {
+    const RaftSummary& raft = scenario.status().pools.at(0).raft.at(0);
+    if (raft.isLeaderless) {
+        return "none" + raft.leader;
+    }
+    return raft.leader.empty() ? "unknown" : raft.leader;
+}
+
+TEST(ServerRules, WarnsIfTheApiStopsAnsweringFor30Seconds) {
+    for (const bool isStalled : {true, false}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = observeLeaderThroughClient(scenario);
+        const auto answers = std::exchange(pool.answers, {makeRaftFailure("c1", isStalled)});
+        pollConsul(scenario, {pool}, /*rounds=*/5);
+        EXPECT_EQ(scenario.status().headline.health, Health::Incomplete) << scenario.dump();
+        EXPECT_EQ(describeLeader(scenario), "unknown");
+        pollConsul(scenario, {pool}, /*rounds=*/2);
+        EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
+        EXPECT_TRUE(test::hasEvidence(scenario.find(findCause("leader-unknown")),
+                                      "Last reported leader: s1"));
+        pool.answers = answers;
+        pollConsul(scenario, {pool}, /*rounds=*/1);
+        EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << scenario.dump();
+    }
+}
+
+TEST(ServerRules, SilentApiOfAStoppedAgentIsNoSecondIncident) {
+    for (const bool isUrl : {false, true}) {
+        for (const bool hasLeft : {false, true}) {
+            test::AnalyzerFixture scenario;
+            ConsulPool pool = observeLeaderThroughClient(scenario);
+            RaftQueried failure = makeRaftFailure("c1", /*isStalled=*/false);
+            if (isUrl) {
+                pool.answers[0].urlHost = std::exchange(pool.answers[0].agent, {});
+                failure.agent = {};
+                pollConsul(scenario, {pool});
+            }
+            pool.answers = {failure};
+            pool.depart("c1", hasLeft ? pool.left : pool.failed);
+            pollConsul(scenario, {pool}, /*rounds=*/20);
+            EXPECT_EQ(describeLeader(scenario), "unknown");
+            EXPECT_EQ(scenario.count(findCause("leader-unknown")), 0u) << scenario.dump();
+        }
+    }
+}
+
+TEST(ServerRules, ApiThatNeverAnsweredIsNormalUnlessItStallsOrWasNamed) {
+    const auto observe = [](const RaftQueried& failure) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pool.answers = {failure};
+        scenario.feed(RaftQueryingChanged{.isEnabled = true});
+        pollConsul(scenario, {pool}, /*rounds=*/20);
+        return scenario.status().headline.health;
+    };
+    EXPECT_EQ(observe(makeRaftFailure("s1", /*isStalled=*/false)), Health::Healthy);
+    EXPECT_EQ(observe(makeRaftFailure("s1", /*isStalled=*/true)), Health::Incomplete);
+    EXPECT_EQ(observe({.error = base::verbatim("connection refused")}), Health::Incomplete);
+}
+
+TEST(ServerRules, OnlyAFailedLeaderLeavesTheSiteWithoutALeader) {
+    for (const std::string failed : {"s1", "s2"}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = observeLeaderThroughClient(scenario);
+        pool.depart(failed, pool.failed);
+        pool.errors = {{failed, poller::FetchError::Refused}};
+        pollConsul(scenario, {pool}, /*rounds=*/3);
+        EXPECT_EQ(describeLeader(scenario), failed == "s1" ? "none" : "s1") << scenario.dump();
+        EXPECT_NE(scenario.status().findRaftRole(failed), RaftRole::Leader);
+
+        pool.answers[0].leader = makeRaftAnswer("c1", "s3").leader;
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(describeLeader(scenario), "s3");
+        ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
+        EXPECT_EQ(test::evidenceContains(scenario.find(CauseCode::Dead), "was the leader of dc1"),
+                  failed == "s1");
+    }
+}
+
+TEST(ServerRules, LeaderIsUnknownIfTheEvidenceDoesNotShowItsLoss) {
+    test::AnalyzerFixture restart;
+    ConsulPool pool = observeLeaderThroughClient(restart);
+    pool.answers[0].leader.clear();
+    pollConsul(restart, {pool}, /*rounds=*/1);
+    EXPECT_EQ(describeLeader(restart), "unknown") << "one agent knows no leader";
+
+    test::AnalyzerFixture leave;
+    pool = observeLeaderThroughClient(leave);
+    pool.depart("s1", pool.left);
+    for (int round = 0; round < 8; ++round) {
+        pollConsul(leave, {pool}, /*rounds=*/1);
+        EXPECT_NE(describeLeader(leave), "none") << "a graceful leave transfers the leadership";
+    }
+    EXPECT_EQ(describeLeader(leave), "unknown");
+
+    test::AnalyzerFixture blocked;
+    pool = observeLeaderThroughClient(blocked);
+    pool.depart("s1", pool.failed);
+    pollConsul(blocked, {pool}, /*rounds=*/20);
+    EXPECT_EQ(describeLeader(blocked), "unknown") << "only gossip may be blocked";
+}
+
+TEST(ServerRules, PartitionNamesTheGroupOfTheLeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool first = makeConsulServers(5);
+    ConsulPool second = first;
+    pollConsul(scenario, {first});
+    for (const char* name : {"s1", "s2", "s3"}) {
+        second.depart(name, second.failed);
+    }
+    first.depart("s4", first.failed);
+    first.depart("s5", first.failed);
+    first.answers = {makeRaftAnswer("s1", "s2"), makeRaftAnswer("s4", "")};
+    pollConsul(scenario, {first, second});
+    EXPECT_TRUE(
+        test::hasEvidence(scenario.find(CauseCode::Partition), "Group 1 has the leader of dc1: s2"))
+        << scenario.dump();
+}
+
+TEST(ServerRules, ServersLostWithTheQuorumBelongToItsIncidentUntilItEnds) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pollConsul(scenario, {pool});
+    pool.depart("s2", pool.left);
+    pool.depart("s3", pool.left);
+    pollConsul(scenario, {pool});
+    ASSERT_EQ(scenario.count(findCause("server-lost")), 2u) << scenario.dump();
+    EXPECT_EQ(describeLeader(scenario), "none");
+    std::vector<Incident> incidents = listIncidents(scenario.status());
+    ASSERT_EQ(incidents.size(), 1u) << scenario.dump();
+    EXPECT_EQ(incidents[0].lead->cause, findCause("no-quorum"));
+    EXPECT_EQ(incidents[0].id, incidents[0].lead->id);
+    EXPECT_EQ(incidents[0].findings.size(), 3u);
+
+    pool = makeConsulServers(3);
+    pool.depart("s2", pool.left);
+    pollConsul(scenario, {pool});
+    incidents = listIncidents(scenario.status());
+    ASSERT_EQ(incidents.size(), 2u) << scenario.dump();
+    EXPECT_TRUE(incidents[0].isActive());
+    EXPECT_EQ(incidents[0].nodes, std::vector<std::string>{"s2"});
+    EXPECT_FALSE(incidents[1].isActive());
+}
+
 TEST(ServerRules, DiscardsUnknownPeersOnlyFromLoopback) {
     for (const bool isFromLoopback : {false, true}) {
         test::AnalyzerFixture scenario;

@@ -41,14 +41,8 @@ TEST_F(SummaryTables, StateIsUnknownWhileTheConnectionIsLost) {
                          {between(20s, 30s), MemberState::Unknown}}));
 }
 
-TEST_F(SummaryTables, StoresLeadersAndCriticalQuorumLossPerSite) {
+TEST_F(SummaryTables, StoresTheLeaderSeriesOfEachSite) {
     using Leaders = std::vector<LeaderInterval>;
-    const auto makeOutage = [](const std::string& site, diagnosis::Severity severity) {
-        diagnosis::Finding finding = makeFinding(site, 10s, severity);
-        finding.cause = test::findCause("no-quorum");
-        finding.subject = site;
-        return finding;
-    };
     startSession();
     auto status = makeStatus({makeMember("a")});
     status.pools = {{}};
@@ -56,12 +50,10 @@ TEST_F(SummaryTables, StoresLeadersAndCriticalQuorumLossPerSite) {
     raft = {{"dc1", "a"}, {"dc2", "x"}};
     emit(0s, status);
     raft[0].leader.clear();
-    status.findings = {makeOutage("dc1", diagnosis::Severity::Warning),
-                       makeOutage("without-api", diagnosis::Severity::Critical)};
     emit(10s, status);
-    status.findings[0].severity = diagnosis::Severity::Critical;
+    raft[0].isLeaderless = true;
     emit(13s, status);
-    raft.clear();
+    raft.pop_back();
     emit(20s, status);
     raft = {{"dc1", "b"}};
     emit(27s, status);
@@ -81,28 +73,6 @@ TEST_F(SummaryTables, StoresLeadersAndCriticalQuorumLossPerSite) {
     ASSERT_EQ(reasonOf(openReader()->exportRange(kAllTime, exported)), "");
     const Summary copy = valueOf(valueOf(StoreReader::open(exported))->readSummary(kAllTime));
     EXPECT_EQ(copy.leaders.at(0).intervals, expected);
-
-    writer.reset();
-    startSession(60s);
-    raft.clear();
-    emit(60s, status);
-    commit(70s);
-    EXPECT_EQ(readAll().leaders.at(0).intervals.back(),
-              (LeaderInterval{between(60s, 70s), "", /*isOutage=*/true}))
-        << "The outage continues although no API answers after the restart";
-}
-
-TEST_F(SummaryTables, ADeadServerIsNoLeader) {
-    startSession();
-    auto status = makeStatus({makeMember("a")});
-    status.pools = {{}};
-    status.pools[0].raft = {{"dc1", "a"}};
-    emit(0s, status);
-    status.members = makeStatus({makeMember("a", Verdict::Dead)}).members;
-    emit(7s, status);
-    commit(17s);
-    EXPECT_EQ(readAll().leaders.at(0).intervals,
-              (std::vector<LeaderInterval>{{between(0s, 7s), "a"}, {between(7s, 17s)}}));
 }
 
 TEST_F(SummaryTables, PauseIsAGap) {

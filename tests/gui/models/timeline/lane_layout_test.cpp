@@ -66,7 +66,7 @@ private Q_SLOTS:
         const QStringList lines = TimelineText::describeRow(rows.at(0)).split('\n');
         QCOMPARE(lines.size(), 3);
         QCOMPARE(lines[0], "Leader of dc1");
-        QVERIFY(lines[1].startsWith("No quorum: "));
+        QVERIFY(lines[1].startsWith("No leader: "));
         QVERIFY(lines[2].startsWith("a1: "));
     }
 

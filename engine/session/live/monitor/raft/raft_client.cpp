@@ -101,6 +101,9 @@ void RaftClient::handleResponse(base::Instant now, io::ExchangeId id,
     diagnosis::RaftQueried& result = m_results.emplace_back();
     result.agent = query.target.agent;
     result.isFromLoopback = query.target.addresses.front().ip.isLoopback();
+    if (result.isFromUrl()) {
+        result.urlHost = query.target.addresses.front();
+    }
     result.leader = *query.leader;
     for (const json::Value& peer : value->children) {
         result.peers.push_back(peer.text);
@@ -115,6 +118,7 @@ void RaftClient::streamOpened(base::Instant, io::ExchangeId id) {
     // Both responses must come from the same agent, so drop the other addresses.
     if (const auto query = m_queries.find(id.value); query != m_queries.end()) {
         query->second.target.addresses.resize(1);
+        query->second.wasAccepted = true;
     }
 }
 
@@ -173,6 +177,7 @@ void RaftClient::expire(base::Instant now) {
             m_actions.emplace_back(io::CloseStream{{id}});
         }
         fail(query, base::phrase("timed out"));
+        m_results.back().isStalled = query.wasAccepted;
     }
     std::erase_if(m_queries, [now](const auto& entry) { return now >= entry.second.deadline; });
 }

@@ -48,6 +48,8 @@ private:
         std::optional<std::string> leader = {};
         /// Null while the host name is being resolved.
         std::unique_ptr<HttpResponseParser> parser = {};
+        /// True once the API has accepted a connection.
+        bool wasAccepted = false;
     };
 
     std::uint64_t add(Query query);

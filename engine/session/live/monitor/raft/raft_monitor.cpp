@@ -19,6 +19,19 @@ bool hasRaftServers(const diagnosis::ClusterStatus& status) {
     return std::ranges::any_of(status.pools, &diagnosis::PoolSummary::hasServers);
 }
 
+/// Returns the gossip address of an agent on this host, or an empty address.
+base::Endpoint findLocalAgent(const diagnosis::ClusterStatus& status,
+                              std::span<const base::IpAddress> localAddresses) {
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const base::IpAddress ip = member.address().ip.unmapped();
+        const bool isLocal = ip.isLoopback() || std::ranges::count(localAddresses, ip) > 0;
+        if (isLocal && member.role()->isAgent && !member.isSwimscopeNode()) {
+            return member.address();
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
 void RaftMonitor::start(base::Instant now) {
@@ -84,7 +97,10 @@ void RaftMonitor::updateSchedule(const diagnosis::RaftQueried& result) {
 }
 
 void RaftMonitor::drain(base::Instant now) {
-    for (const diagnosis::RaftQueried& result : m_client.takeResults()) {
+    for (diagnosis::RaftQueried& result : m_client.takeResults()) {
+        if (result.isFromUrl() && result.isFromLoopback) {
+            result.urlHost = findLocalAgent(m_analyzer.status(), m_environment.interfaces());
+        }
         updateSchedule(result);
         m_analyzer.apply(now, result);
     }

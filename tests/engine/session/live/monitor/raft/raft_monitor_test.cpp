@@ -59,6 +59,20 @@ TEST(RaftClient, ErrorsAndRedirectsAreNoAnswer) {
     }
 }
 
+TEST(RaftClient, OnlyATimeoutOnAnOpenConnectionIsAStall) {
+    for (const bool isAccepted : {false, true}) {
+        RaftClient client;
+        client.query({}, parseRaftUrl("http://10.0.0.1:8500").value(), 1s);
+        std::vector<io::Action> actions;
+        client.takeActions(actions);
+        if (isAccepted) {
+            client.streamOpened({}, std::get<io::OpenStream>(actions.at(0)).id);
+        }
+        client.expire(base::Instant(1s));
+        EXPECT_EQ(client.takeResults().at(0).isStalled, isAccepted);
+    }
+}
+
 TEST(RaftClient, AcceptsOnlyPlainUrls) {
     for (const char* url : {"http://consul", "http://[::1]:4646/", "http://a.example:81/nomad"}) {
         EXPECT_TRUE(parseRaftUrl(url)) << url;
