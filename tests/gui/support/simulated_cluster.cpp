@@ -369,6 +369,10 @@ base::Status SimulatedCluster::apply(const sim::Fault& fault) {
     return m_network->cluster.apply(fault);
 }
 
+sim::Cluster& SimulatedCluster::simulator() const {
+    return m_network->cluster;
+}
+
 void SimulatedCluster::kill(const QString& node) {
     const std::lock_guard lock(m_network->mutex);
     m_network->require(sim::Kill{m_network->cluster.find(node.toStdString())});

@@ -16,6 +16,10 @@
 #include "engine/session/session.h"
 #include "engine/sim/cluster/fault.h"
 
+namespace swimscope::sim {
+class Cluster;
+}
+
 namespace swimscope::gui {
 class ConnectionDoctor;
 class SessionBridge;
@@ -75,6 +79,9 @@ public:
     /// Returns the highest host ID. The host after the initial nodes is stopped.
     std::size_t size() const;
     base::Status apply(const sim::Fault& fault);
+    /// Returns the simulator of the current network, without locking it. Use it only after drain(),
+    /// when no other thread is destroying a session.
+    sim::Cluster& simulator() const;
     void kill(const QString& node);
     /// Sends a UDP user message from a node to a member.
     void send(const QString& from, const QString& to, const std::string& text);
