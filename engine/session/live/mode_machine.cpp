@@ -225,12 +225,28 @@ void ModeMachine::handlePolls(base::Instant now, const std::vector<JoinInput>& i
     for (const JoinInput& input : inputs) {
         if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
             m_crashes.handleView(now, **view, m_config.settings.name);
+            updateObservedMembers(**view);
         } else if (const auto* failure = std::get_if<poller::FetchFailed>(&input)) {
             m_crashes.handleFailure(now, *failure);
         }
         if (m_join) {
             m_join->handleInput(now, input);
         }
+    }
+}
+
+void ModeMachine::updateObservedMembers(const poller::MemberView& view) {
+    if (!m_formerMembers->isEmpty() ||
+        !m_monitor.poller().isAddressOf(m_config.settings.seeds, view.address)) {
+        return;
+    }
+    const std::vector<ListedNode> peers = listPeers(view, m_config.settings.name);
+    // A seed that has moved to another cluster still lists itself, so one shared node is not
+    // enough.
+    const bool isSameCluster = 2 * m_observedMembers.countShared(peers) > m_observedMembers.size();
+    if (m_observedMembers.isEmpty() || isSameCluster) {
+        m_observedMembers = {};
+        m_observedMembers.add(selectIdentifyingNodes(peers));
     }
 }
 
@@ -319,6 +335,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
         // All consent was given for the previous cluster.
         m_settings.withdrawAllConsent();
         *m_formerMembers = std::get<JoinSupervisor::ClusterReplaced>(result).members;
+        m_observedMembers = {};
         m_crashes = {};
         if (!enterJoinMode(now, std::nullopt, request)) {
             enterObserveMode(now, AccessMode::Observe);
@@ -385,6 +402,9 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     }
     m_monitor.setMode(now, AccessMode::Join);
     warnAboutTags();
+    if (request.seeds.empty()) {
+        m_join->expectMembers(m_observedMembers);
+    }
     m_join->start(now, std::move(request));
     return status;
 }

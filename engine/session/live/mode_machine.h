@@ -104,6 +104,7 @@ private:
     void enterObserveMode(base::Instant now, AccessMode mode);
     void warnAboutTags();
     void reportObserving(base::Instant now);
+    void updateObservedMembers(const poller::MemberView& view);
     /// Polls the peers after a join or edit, and switches to Observe mode if they have crashed.
     void checkForCrashes(base::Instant now);
     void resolveNameConflict(base::Instant now, JoinSupervisor::NameConflict conflict);
@@ -122,6 +123,9 @@ private:
     JoinCrashDetector m_crashes;
     /// Outlives the supervisor, so that a later one returns to the same cluster.
     std::shared_ptr<KnownNodes> m_formerMembers = std::make_shared<KnownNodes>();
+    /// The nodes that a seed has last listed before the first join. They identify the cluster that
+    /// the user has observed, even if a seed has stopped or has moved to another cluster.
+    KnownNodes m_observedMembers;
     std::unique_ptr<JoinSupervisor> m_join;
 };
 

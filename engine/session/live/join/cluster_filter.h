@@ -23,7 +23,7 @@ namespace swimscope::session {
 /// - A *member* is a peer that the local member list has as alive or suspect. It is *trusted*
 ///   unless its own member list was foreign at the last poll or push/pull.
 /// - A *former member* has been a member in this session. Before the first join, the live nodes of
-///   the first polled list count as former members.
+///   the seeds' polled lists count as former members.
 /// - The node is *searching* while it has no member other than Swimscope nodes.
 /// - A list *matches* if it has a trusted member among its identifying nodes. While the node is
 ///   searching, a list also matches if it or its Serf state names a former member. Any other list

@@ -527,6 +527,12 @@ base::Status JoinSupervisor::prepare() {
     return {};
 }
 
+void JoinSupervisor::expectMembers(const KnownNodes& members) {
+    if (m_formerMembers->isEmpty()) {
+        *m_formerMembers = members;
+    }
+}
+
 void JoinSupervisor::start(base::Instant now, JoinCommand request) {
     m_inbox.setTime(now);
     m_request = std::move(request);

@@ -71,6 +71,9 @@ public:
     /// Selects the port, and fails if no node can be created with the current settings. Must
     /// succeed before any other call.
     base::Status prepare();
+    /// Makes the session's first join search for the cluster of `members`, instead of the cluster
+    /// of the first seed that responds. Has no effect on a later join. Call it before start().
+    void expectMembers(const KnownNodes& members);
     /// Starts the first attempt. The seeds of `request` are added to the settings if it succeeds.
     void start(base::Instant now, JoinCommand request);
     /// Destroys the node without a leave and fails all unfinished commands.

@@ -197,6 +197,52 @@ TEST_F(PendingConsent, DoesNotAnnounceANameThatHasBeenTaken) {
     EXPECT_EQ(laptop.host.nodeConnections, 0u);
 }
 
+TEST(FirstJoin, EntersTheObservedClusterAfterItsSeedHasGone) {
+    for (const bool isSerf : {false, true}) {
+        for (const std::string newName : {"", "moved", "n1"}) {
+            SCOPED_TRACE(testing::Message() << "Serf " << isSerf << ", new name " << newName);
+            TwoClusters world(isSerf);
+            Laptop& laptop = world.laptop;
+            world.startRange(1, 3, 'a');
+            world.startRange(4, 5, 'b');
+            laptop.settings.mode = AccessMode::Observe;
+            laptop.start();
+            laptop.cluster.runFor(20s);
+            world.find(1)->leave();
+            laptop.cluster.runFor(90s);
+            if (!newName.empty()) {
+                world.start(1, 'b', newName);
+                laptop.cluster.runFor(30s);
+            }
+            ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+            EXPECT_TRUE(world.awaitLaptopInA());
+            EXPECT_FALSE(world.hasBListedLaptop());
+        }
+    }
+}
+
+TEST(FirstJoin, AsksAgainIfOnlyNewNamesRespond) {
+    TwoClusters world(/*isSerf=*/false);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 3, 'a');
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.start();
+    laptop.cluster.runFor(20s);
+    for (ClusterAgent* agent : world.running('a')) {
+        agent->stop();
+    }
+    for (int host = 1; host <= 3; ++host) {
+        world.start(host, 'a', "new-" + std::to_string(host));
+    }
+    laptop.cluster.runFor(1min);
+    ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(laptop.hasReported("another cluster")) << laptop.transcript();
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    EXPECT_TRUE(world.awaitLaptopInA());
+}
+
 TEST(MergeOption, LetsARejoinMergeTheClusters) {
     TwoClusters world(/*isSerf=*/false);
     Laptop& laptop = world.laptop;

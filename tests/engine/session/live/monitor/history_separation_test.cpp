@@ -326,9 +326,8 @@ TEST_P(HistorySeparation, FusedHistoryOfAnEarlierReleaseNeverLeadsToAJoin) {
     run(30s);
     ASSERT_EQ(laptop.host.status().matrix.responderCount(), 8u);
 
-    setCut(*find(2), true);
-    for (const int host : {1, 3, 4}) {
-        find(host)->stop();
+    for (ClusterAgent* agent : running('a')) {
+        agent->stop();
     }
     laptop.host.submit(SetModeCommand{AccessMode::Join});
     run(2min);
@@ -336,11 +335,15 @@ TEST_P(HistorySeparation, FusedHistoryOfAnEarlierReleaseNeverLeadsToAJoin) {
     EXPECT_FALSE(laptop.hasReported("10.8.0.11")) << laptop.transcript();
 
     start(1, 'c', "first");
+    run(1min);
+    // The user has observed other nodes at this address.
+    EXPECT_TRUE(laptop.hasReported("another cluster")) << laptop.transcript();
+    laptop.host.submit(AcceptJoinCommand{});
     EXPECT_TRUE(laptop.awaitState(StateKind::Joined)) << laptop.transcript();
 
     find(1)->stop();
     run(5min);
-    EXPECT_FALSE(laptop.hasReported("another cluster")) << laptop.transcript();
+    EXPECT_FALSE(laptop.hasReported("10.8.0.11")) << laptop.transcript();
     EXPECT_FALSE(hasBListedLaptop());
 }
 
