@@ -10112,8 +10112,8 @@
             <translation>请检查服务器是否有 leader，以及其 RPC 端口是否可达。在服务器上运行：{0}</translation>
         </message>
     <message>
-            <source>Check the HTTP API at {0} and the log of its agent. On a server, run: {1}</source>
-            <translation>请检查 {0} 的 HTTP API 及其 agent 的日志。在服务器上运行：{1}</translation>
+            <source>Check the HTTP API at {0}, and that the servers have a leader and can reach each other. On a server, run: {1}</source>
+            <translation>请检查 {0} 的 HTTP API，并确认服务器有 leader 且彼此可达。在服务器上运行：{1}</translation>
         </message>
     <message>
             <source>the configured URL</source>

@@ -17,8 +17,10 @@ Phrase adviseOnSilentApi(const Site& site, const Phrase& api) {
             "server, run: {0}",
             command);
     }
-    return phrase("Check the HTTP API at {0} and the log of its agent. On a server, run: {1}", api,
-                  command);
+    return phrase(
+        "Check the HTTP API at {0}, and that the servers have a leader and can reach each other. "
+        "On a server, run: {1}",
+        api, command);
 }
 
 void reportUnknownLeaders(const RuleContext& context, Reporter& out) {
