@@ -53,7 +53,10 @@ void handleStatus(ClusterState& state, const events::StatusUpdate& update, const
         handleFinding(state, event, diagnosis::findIncident(incidents, event.finding->id), log);
     }
     for (const diagnosis::Change& change : update.changes) {
-        state.changes[change.kind] += std::max<std::size_t>(change.newcomers.size(), 1);
+        // The journal supplies the suspicions, because most are refuted before a verdict changes.
+        if (change.kind != diagnosis::Change::Kind::Suspected) {
+            state.changes[change.kind] += std::max<std::size_t>(change.newcomers.size(), 1);
+        }
     }
 }
 
@@ -104,6 +107,8 @@ void ClusterState::handle(const events::FeedRecord& record, const LogHandler& lo
         handleStatus(*this, *update, log);
     } else if (const auto* metrics = record.as<events::PollerMetrics>()) {
         traffic = *metrics;
+    } else if (entry && entry->kind == events::JournalKind::Suspected && entry->count > 0) {
+        ++changes[diagnosis::Change::Kind::Suspected];
     } else if (entry && entry->kind == events::JournalKind::Notice) {
         const bool isInfo = entry->severity < events::JournalSeverity::Warning;
         log(isInfo ? Level::Info : Level::Warning, entry->text.english());

@@ -109,6 +109,9 @@ public:
     }
     /// Omits the nodes that are alive or have left.
     Values metricsStates() const { return readLabel("node_verdict", "node", "verdict"); }
+    int metricsSuspicionCount() const {
+        return readMetric("node_changes_total", "kind").value("suspected").toInt();
+    }
     Values metricsIncidents() const {
         Values incidents = readLabel("finding_active", "id", "severity");
         const Values titles = readLabel("finding_info", "id", "title");

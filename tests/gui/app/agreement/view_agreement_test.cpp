@@ -357,6 +357,12 @@ private:
         // The routine rows of a mass failure are counted, but a later session does not list them.
         expectEqual("suspicions, Timeline and Console", m_window.timelineSuspicions(m_sessionStart),
                     m_window.consoleSuspicions(m_sessionStart, /*includesRoutine=*/true));
+        int total = 0;
+        for (const QString& count : m_window.timelineSuspicions(m_sessionStart)) {
+            total += count.toInt();
+        }
+        expectEqual("suspicions, Timeline and metrics", {{"all", QString::number(total)}},
+                    {{"all", QString::number(m_feed->metricsSuspicionCount())}});
         expectEqual("suspicions, Timeline and report", counts, m_window.reportSuspicions());
         counts.removeIf([&node](const auto& count) { return count.key() != node; });
         expectEqual("suspicions, Timeline and inspector", counts,
