@@ -6,6 +6,7 @@
 #include "engine/diagnosis/findings/node_label.h"
 #include "engine/diagnosis/status/cluster_status.h"
 #include "engine/diagnosis/status/member_conversion.h"
+#include "engine/diagnosis/thresholds.h"
 #include "engine/events/journal_text.h"
 
 namespace swimscope::events {
@@ -278,12 +279,22 @@ void JournalWriter::addStatus(const diagnosis::ClusterStatusRef& status) {
         return;
     }
     std::vector<swim::Member> refuted;
+    std::vector<std::string> expired;
     for (const auto& [node, written] : m_states) {
         const auto* member = written.state == swim::State::Suspect ? status->find(node) : nullptr;
-        if (member && member->verdict() == diagnosis::Verdict::Alive &&
-            member->incarnation() > written.incarnation) {
-            refuted.push_back(diagnosis::toMember(*member));
+        if (!member || member->verdict() != diagnosis::Verdict::Alive) {
+            continue;
         }
+        if (member->incarnation() > written.incarnation) {
+            refuted.push_back(diagnosis::toMember(*member));
+        } else if (m_now > written.writtenAt + diagnosis::kMaxSuspicionAge) {
+            // A node never refutes a suspicion from across a partition, so its next suspicion has
+            // the same incarnation.
+            expired.push_back(node);
+        }
+    }
+    for (const std::string& node : expired) {
+        clearState(node);
     }
     for (const swim::Member& member : refuted) {
         JournalEntry entry = describeRefutation(member);
@@ -302,7 +313,7 @@ void JournalWriter::storeState(const JournalEntry& entry) {
     if (entry.state == swim::State::Alive) {
         clearState(entry.node());
     } else if (entry.state) {
-        m_states[entry.node()] = {*entry.state, entry.incarnation.value_or(0)};
+        m_states[entry.node()] = {*entry.state, entry.incarnation.value_or(0), m_now};
     }
 }
 

@@ -60,6 +60,7 @@ private:
     struct WrittenState {
         swim::State state = swim::State::Alive;
         std::uint32_t incarnation = 0;
+        base::Instant writtenAt{};
     };
 
     /// Returns false if the event is no part of a join.

@@ -125,6 +125,28 @@ TEST(Journal, ForgedIncarnationsNeitherFloodNorHideASuspicion) {
     EXPECT_EQ(entries[0].incarnation, 1u);
 }
 
+TEST(Journal, UnrefutedSuspicionDoesNotHideALaterOne) {
+    diagnosis::NodeEvaluation evaluation;
+    evaluation.nodeVerdict.verdict = diagnosis::Verdict::Alive;
+    evaluation.incarnation = 1;
+    auto status = std::make_shared<diagnosis::ClusterStatus>();
+    status->members.append(
+        diagnosis::MemberStatus{makeMember("a").identity, std::move(evaluation)});
+    poller::GossipReceived gossip;
+    gossip.kind = poller::GossipKind::Suspect;
+    gossip.node = "a";
+    gossip.incarnation = 1;
+    JournalWriter journal;
+    const auto countNewSuspicions = [&](base::Duration time) {
+        journal.add(base::Instant(time), StatusUpdated{status});
+        journal.add(base::Instant(time), poller::PollerEvent(gossip));
+        return std::ranges::count(journal.take({}), JournalKind::Suspected, &JournalEntry::kind);
+    };
+    EXPECT_EQ(countNewSuspicions(0s), 1);
+    EXPECT_EQ(countNewSuspicions(20s), 0);
+    EXPECT_EQ(countNewSuspicions(142s), 1);
+}
+
 TEST(Journal, AnnouncesNoRecoveryIfACauseReplacesASymptom) {
     for (const char* cause : {"", "0badf00d"}) {
         diagnosis::Finding symptom;
