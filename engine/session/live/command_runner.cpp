@@ -300,6 +300,10 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
         // Another process may have the address by now.
         return base::Error{base::phrase("Cannot send to {0}: {1}", send.node,
                                         base::phrase("the node is dead or has left"))};
+    } else if (member->verdict() == diagnosis::Verdict::Unknown) {
+        // The address is from a history or from an outdated list.
+        return base::Error{base::phrase("Cannot send to {0}: {1}", send.node,
+                                        base::phrase("no current member list has the node"))};
     } else if (cluster.isForwarded && view->observer == send.node) {
         message.address = view->address;
     } else {

@@ -465,6 +465,7 @@ private Q_SLOTS:
     void viewsAgree_data() {
         const int first = qEnvironmentVariableIntValue("SWIMSCOPE_SEED");
         int count = qEnvironmentVariableIntValue("SWIMSCOPE_SEED_COUNT");
+        const bool isDefaultRun = first == 0 && count == 0;
         if (count == 0) {
             count = first > 0 ? 1 : kDefaultSeedCount;
         }
@@ -472,6 +473,10 @@ private Q_SLOTS:
         for (int i = 0; i < count; ++i) {
             const int seed = std::max(first, 1) + i;
             QTest::addRow("SWIMSCOPE_SEED=%d", seed) << seed;
+        }
+        if (isDefaultRun) {
+            QTest::addRow("SWIMSCOPE_SEED=82, a join through a reused address") << 82;
+            QTest::addRow("SWIMSCOPE_SEED=269, a send to an address from the history") << 269;
         }
     }
 
