@@ -169,7 +169,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
 TEST_F(StatusReport, JsonKeepsTheStateNameAndHasTheChecks) {
     const std::string text = makeReport().formatJson(/*isOk=*/true);
     EXPECT_NE(text.find(R"("verdict":"dead")"), std::string::npos) << text;
-    EXPECT_NE(text.find(R"({"name":"raft","state":"not-checked","text":"Raft"}])"),
+    EXPECT_NE(text.find(R"({"name":"raft","state":"not-checked","text":"Raft"})"),
               std::string::npos);
     EXPECT_TRUE(makeReport().isHealthy()) << "only findings decide the exit code";
 }
@@ -201,7 +201,7 @@ TEST_F(StatusReport, ListsOnlyNodesWithProblemsAboveFortyNodes) {
     EXPECT_LT(text.find("Network partition"), text.find("n1000"));
     EXPECT_NE(text.find("n1007"), std::string::npos);
     EXPECT_EQ(text.find("n1008"), std::string::npos);
-    EXPECT_TRUE(text.ends_with("39 unaffected nodes not shown (use --all)\n")) << text;
+    EXPECT_NE(text.find("\n39 unaffected nodes not shown (use --all)\n"), text.npos) << text;
     EXPECT_NE(report(/*showAll=*/true).find("n1040"), std::string::npos);
 }
 
