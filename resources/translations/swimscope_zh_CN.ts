@@ -10157,7 +10157,7 @@
         </message>
         <message>
             <source>no current member list has the node</source>
-            <translation>当前没有任何成员列表包含该节点</translation>
+            <translation>当前没有任何成员表包含该节点</translation>
         </message>
     </context>
     <context>
