@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/diagnosis/findings/incident.h"
+#include "engine/events/suspicion_count.h"
 #include "engine/poller/limits.h"
 #include "engine/service/limits.h"
 
@@ -107,7 +108,7 @@ void ClusterState::handle(const events::FeedRecord& record, const LogHandler& lo
         handleStatus(*this, *update, log);
     } else if (const auto* metrics = record.as<events::PollerMetrics>()) {
         traffic = *metrics;
-    } else if (entry && entry->kind == events::JournalKind::Suspected && entry->count > 0) {
+    } else if (entry && events::isCountedSuspicion(*entry)) {
         ++changes[diagnosis::Change::Kind::Suspected];
     } else if (entry && entry->kind == events::JournalKind::Notice) {
         const bool isInfo = entry->severity < events::JournalSeverity::Warning;

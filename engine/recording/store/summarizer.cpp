@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/events/suspicion_count.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/schema.h"
 
@@ -85,8 +86,7 @@ void Summarizer::addChange(base::WallTime now, const diagnosis::Change& change) 
 }
 
 void Summarizer::addJournalEntry(base::WallTime now, const events::JournalEntry& entry) {
-    // A verdict that only repeats the suspicion of another entry has the count zero.
-    if (entry.kind == events::JournalKind::Suspected && entry.count > 0) {
+    if (events::isCountedSuspicion(entry)) {
         m_batch.push_back(
             {"INSERT INTO suspicions VALUES (?, ?, ?)", {now, entry.node(), entry.from}});
     }
