@@ -53,8 +53,19 @@ bool isRecentJoin(const EvaluationInputs& inputs, const RowUpdate& update) {
                *before->joinedAt() + estimateAntiEntropyTime(inputs.matrix.members().size());
 }
 
+/// Returns true for a dispute whose conflict already existed when the observation of the member
+/// began. A conflict becomes a dispute only after a delay, so the verdict itself changes later.
+bool isPreexistingDispute(const RowUpdate& update) {
+    const TrackingState& tracking = update.tracking;
+    if (!update.evaluation.nodeVerdict.disputed || !update.before || !tracking.conflictSince) {
+        return false;
+    }
+    const bool beganWithJoin = update.before->joinedAt() == tracking.observedSince;
+    return !beganWithJoin && tracking.conflictSince <= tracking.observedSince;
+}
+
 bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update) {
-    if (inputs.isAfterGap) {
+    if (inputs.isAfterGap || isPreexistingDispute(update)) {
         return true;
     }
     const bool arrives =

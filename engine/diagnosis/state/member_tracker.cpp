@@ -255,6 +255,8 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     tracking.stable = (same || isNew) && isStillTriviallyAlive(inputs, row, m_members[row]);
     if (unknown || !(m_hasBaseline || inputs.hasCompletedRound)) {
         tracking.observedSince.reset();
+    } else if (inputs.isAfterGap) {
+        tracking.observedSince = inputs.now;
     } else {
         tracking.observedSince = tracking.observedSince.value_or(inputs.now);
     }

@@ -1158,6 +1158,27 @@ TEST(Analyzer, ObservedChangeHasExactOnset) {
         << "the node has just recovered";
 }
 
+TEST(Analyzer, DisputeHasAnExactOnsetOnlyIfTheViewsAgreedBefore) {
+    for (const bool hasAgreed : {false, true}) {
+        AnalyzerFixture scenario;
+        const auto all = memberNames("a", 5);
+        if (hasAgreed) {
+            scenario.pollRound(all).status();
+        }
+        for (int round = 0; round < 6; ++round) {
+            scenario.wait(5s).feedView(ViewBuilder("a-05").alive("a-05").alive("a-01"));
+            scenario.pollRound(memberNames("a", 4), [](ViewBuilder& view) { view.dead("a-05"); });
+            scenario.status();
+        }
+        const MemberStatus& node = *scenario.status().find("a-05");
+        ASSERT_TRUE(node.nodeVerdict().disputed) << scenario.dump();
+        EXPECT_EQ(node.isStartTimeEstimated(), !hasAgreed);
+        const std::vector<Change> changes = scenario.analyzer().takeChanges();
+        EXPECT_EQ(std::ranges::count(changes, Change::Kind::Disputed, &Change::kind) > 0,
+                  hasAgreed);
+    }
+}
+
 TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
