@@ -343,7 +343,7 @@ std::vector<Phrase> Site::describeServers() const {
     if (!untagged.empty()) {
         lines.push_back(formatLabeledNames(phrase("Failed or left, role unknown"), untagged));
     }
-    if (hasLeader()) {
+    if (hasLeader() && api->leader == raft.leader) {
         lines.push_back(phrase("Leader according to the HTTP API: {0}", raft.leader));
     } else if (!api) {
         lines.push_back(phrase("The leader was not checked. To check it, run: {0}",

@@ -57,10 +57,22 @@ bool awaitsSuccessor(const ClusterSnapshot& snapshot, const Site& site) {
 }
 
 RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evidence,
-                            const Site& site) {
+                            const Site& site, base::Instant announcedAt) {
     RaftSummary raft{.site = site.name, .isPending = site.outage == Site::Outage::Undecided};
     if (site.api) {
         raft.peers = site.api->peers;
+    }
+    const std::string& announced = site.pool->summary.announcedLeader;
+    const bool isAnswerSuperseded =
+        site.api && site.api->receivedAt < announcedAt && site.api->leader != announced;
+    if (isAnswerSuperseded && site.hasMajority()) {
+        // Only an answer ends a reported outage, so the leader is unknown until then.
+        const bool isOutageReported = site.outage != Site::Outage::None && !raft.isPending;
+        if (!isOutageReported && site.isResponding(announced)) {
+            raft.leader = announced;
+            raft.isPending = false;
+        }
+        return raft;
     }
     // The followers of a failed leader name it until their heartbeat timeout.
     if (site.isLeaderNamed() &&
@@ -286,7 +298,7 @@ void SiteTracker::update(const Observations& observed, Evidence& evidence,
         trackOutage(snapshot, site, record);
         trackTerms(snapshot, site, record);
         trackSilence(observed, site, record);
-        site.raft = summarizeLeader(snapshot, evidence, site);
+        site.raft = summarizeLeader(snapshot, evidence, site, record.announcedAt);
         if (record.lastReport || site.raft.isLeaderless) {
             site.pool->summary.raft.push_back(site.raft);
         }
@@ -308,6 +320,7 @@ void SiteTracker::reportElection(const Observations& observed, const Site& site,
     };
     if (site.lastElection > record.lastElection.value_or(site.lastElection)) {
         report(site.pool->summary.announcedLeader, record.polledAt);
+        record.announcedAt = now;
     }
     record.lastElection = std::max(site.lastElection, record.lastElection.value_or(0));
     for (const std::size_t responder : site.pool->responders) {

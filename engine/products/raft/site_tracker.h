@@ -23,6 +23,9 @@ namespace swimscope::products {
 /// - None during a confirmed outage, if most responding servers report no leader, or if an answer
 ///   from after the failure of the leader names no successor.
 /// - Otherwise unknown. A single server without a leader may be restarting or cut off.
+///
+/// A leader's announcement in gossip supersedes an older answer, so that no reported change of the
+/// leader contradicts the series.
 class SiteTracker final : public ProductTracker {
 public:
     void handleView(const poller::MemberView&) override {}
@@ -55,6 +58,8 @@ private:
         /// The highest Site::lastElection, and the time of the newest member view.
         std::optional<std::uint64_t> lastElection;
         base::Instant polledAt{};
+        /// When `lastElection` last increased.
+        base::Instant announcedAt = base::Instant::min();
         /// The last evaluation with an outage or with a leader from the API. A failure from before
         /// that time has not begun a later outage.
         base::Instant decidedAt = base::Instant::min();

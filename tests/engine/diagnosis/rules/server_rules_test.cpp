@@ -307,6 +307,31 @@ TEST(ServerRules, OnlyAFailedLeaderLeavesTheSiteWithoutALeader) {
     }
 }
 
+TEST(ServerRules, AnnouncementSupersedesAnOlderAnswer) {
+    for (const bool hasFailed : {false, true}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = observeLeaderThroughClient(scenario);
+        if (hasFailed) {
+            pool.depart("s1", pool.failed);
+            pool.errors = {{"s1", poller::FetchError::Refused}};
+            pollConsul(scenario, {pool}, /*rounds=*/3);
+        }
+        ASSERT_EQ(describeLeader(scenario), hasFailed ? "none" : "s1");
+
+        const auto answers = std::exchange(pool.answers, {});
+        pool.leaders.emplace_back("s2");
+        pollConsul(scenario, {pool}, /*rounds=*/1);
+        EXPECT_EQ(takeServerChanges(scenario, Change::Kind::LeaderChanged),
+                  std::vector<std::string>{"s2: became the leader of dc1"});
+        EXPECT_EQ(describeLeader(scenario), "s2");
+
+        pool.answers = answers;
+        pool.answers[0].leader = makeRaftAnswer("c1", "s3").leader;
+        pollConsul(scenario, {pool}, /*rounds=*/1);
+        EXPECT_EQ(describeLeader(scenario), "s3");
+    }
+}
+
 TEST(ServerRules, LeaderIsUnknownIfTheEvidenceDoesNotShowItsLoss) {
     test::AnalyzerFixture restart;
     ConsulPool pool = observeLeaderThroughClient(restart);
