@@ -24,10 +24,12 @@ groups:
               * on (cluster, severity, cause) group_left () cause:swimscope_finding_active:seconds5m
           )
 
-      # Fires for an incident, not for each of its findings.
+      # Fires for an incident, not for each of its findings. `leader-unknown` begins after 30 seconds
+      # of silence, which count toward the minute of a warning.
       - alert: SwimscopeFinding
         expr: |
           id:swimscope_finding_active:seconds5m{severity="warning"} > 60
+          or id:swimscope_finding_active:seconds5m{severity="warning", cause="leader-unknown"} > 30
           or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
         keep_firing_for: 2m
         annotations:

@@ -68,6 +68,19 @@ tests:
           - {labels: '{id="a", severity="warning"}', value: 57}
           - {labels: '{id="b", severity="warning"}', value: 37}
 
+  - name: an unknown leader alerts after 45 seconds, and another warning does not
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="a", cause="leader-unknown", severity="warning"}
+        values: _x4 1x3 stale
+      - series: swimscope_finding_active{instance="host:9946", cluster="prod", id="b", cause="hung", severity="warning"}
+        values: _x4 1x3 stale
+    promql_expr_test:
+      - expr: count by (id) (count_over_time(ALERTS{alertstate="firing"}[15m]))
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{id="a"}', value: 1}
+
   - name: an escalation fires a critical alert before the warning resolves
     interval: 15s
     input_series:
