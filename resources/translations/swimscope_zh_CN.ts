@@ -8550,10 +8550,6 @@
             <translation>故障</translation>
         </message>
         <message>
-            <source>Covers only the losses of a leader, quorum or ring that polls detected. Swimscope does not test writes, which can fail for longer or at other times.</source>
-            <translation>仅包含轮询检测到的 leader 缺失、法定人数不足或哈希环不可用。Swimscope 不测试写入，写入失败可能持续更久，也可能发生在其他时间。</translation>
-        </message>
-        <message>
             <source>Each time is that of the detection. The election can be earlier, especially after a gap.</source>
             <translation>所列时间为检测到的时间。选举可能发生得更早，尤其是在观察中断之后。</translation>
         </message>
@@ -10158,6 +10154,18 @@
         <message>
             <source>no current member list has the node</source>
             <translation>当前没有任何成员表包含该节点</translation>
+        </message>
+        <message>
+            <source>Leader unknown in {0}</source>
+            <translation>{0} 的 leader 未知</translation>
+        </message>
+        <message>
+            <source>Covers only the losses of a leader, quorum or ring that polls detected. An unknown leader may or may not be an outage. Swimscope does not test writes, which can fail for longer or at other times.</source>
+            <translation>仅包含轮询检测到的 leader 缺失、法定人数不足或哈希环不可用。leader 未知不一定意味着服务中断。Swimscope 不测试写入，写入失败可能持续更久，也可能发生在其他时间。</translation>
+        </message>
+        <message>
+            <source>Leader unknown</source>
+            <translation>leader 未知</translation>
         </message>
     </context>
     <context>
@@ -14058,10 +14066,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Leader of %1</source>
             <translation>%1 的 leader</translation>
-        </message>
-        <message>
-            <source>No leader</source>
-            <translation>无 leader</translation>
         </message>
     </context>
     <context>

@@ -54,6 +54,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/capture/packet_kind.h", "engine/capture/file/capture_step.h",
                "engine/recording/summary.h", "engine/recording/timeline/incident_bands.h",
                "engine/recording/timeline/lane_layout.h",
+               "engine/recording/timeline/leader_periods.h",
                "engine/recording/timeline/recorded_incident.h",
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/settings/live_settings.h",

@@ -1,12 +1,10 @@
+#include "engine/diagnosis/input/raft_timing.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 
 namespace swimscope::products {
 
 namespace {
-
-/// Exceeds the backoff of a known API, so that one failed query raises no warning.
-constexpr std::chrono::seconds kApiSilenceTime{30};
 
 Phrase adviseOnSilentApi(const Site& site, const Phrase& api) {
     const std::string_view command = site.traits().servers->raftPeersCommand;
@@ -28,7 +26,7 @@ void reportUnknownLeaders(const RuleContext& context, Reporter& out) {
         if (!site.silentSince || site.lastLeader.empty() || site.outage != Site::Outage::None) {
             continue;
         }
-        if (context.snapshot.now() < *site.silentSince + kApiSilenceTime) {
+        if (context.snapshot.now() < *site.silentSince + kRaftSilenceTime) {
             continue;
         }
         const RaftQueried& query = *site.failedQuery;

@@ -14,6 +14,7 @@
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/timeline/incident_bands.h"
+#include "engine/recording/timeline/leader_periods.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {
@@ -37,14 +38,6 @@ Phrase describeDuration(const FindingSpan& span) {
     const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
     const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
     return isExact ? length : phrase("at least {0}", length);
-}
-
-/// Rounds up to the interval in which the leader is queried.
-Phrase describePolledDuration(TimeRange time) {
-    using QueryIntervals = std::chrono::duration<std::int64_t, std::ratio<10>>;
-    const auto length =
-        std::max(std::chrono::ceil<QueryIntervals>(time.length()), QueryIntervals(1));
-    return phrase("about {0}", base::formatDuration(length));
 }
 
 bool hasOutageFinding(const Summary& summary, const std::string& site, TimeRange time) {
@@ -167,7 +160,7 @@ private:
     Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
     Markup writeStoryEntry(const Markup& title, const FindingSpan& span) const;
     Markup writeStoryEntries(std::size_t number, const RecordedIncident& incident) const;
-    /// Lists the periods without a leader for which the report has no finding, such as elections.
+    /// Lists the periods without a known leader, except those of an outage that has a finding.
     Markup writeLeaderlessPeriods() const;
     /// Lists the outages, the leader changes, and then the other warnings and critical incidents.
     Markup writeStory() const;
@@ -331,11 +324,16 @@ Markup ReportWriter::writeLeaderlessPeriods() const {
     std::multimap<base::WallTime, Markup> entries;
     for (const LeaderLane& lane : m_summary.leaders) {
         for (const LeaderInterval& interval : lane.intervals) {
-            if (!interval.isOutage || hasOutageFinding(m_summary, lane.site, interval.time)) {
+            Phrase title;
+            if (isProlongedUnknown(interval)) {
+                title = phrase("Leader unknown in {0}", lane.site);
+            } else if (interval.isOutage &&
+                       !hasOutageFinding(m_summary, lane.site, interval.time)) {
+                title = phrase("No leader in {0}", lane.site);
+            } else {
                 continue;
             }
-            const Phrase title = phrase("No leader in {0}", lane.site);
-            const Markup duration = element("b", text(describePolledDuration(interval.time)));
+            const Markup duration = element("b", text(formatPolledDuration(interval)));
             entries.emplace(interval.time.from,
                             makeListEntry(Markup(formatTime(interval.time.from)),
                                           text(title) + element("div", duration)));
@@ -376,8 +374,9 @@ Markup ReportWriter::writeStory() const {
     story += writeSection(
         phrase("Outages"), outages,
         note(phrase(
-            "Covers only the losses of a leader, quorum or ring that polls detected. Swimscope "
-            "does not test writes, which can fail for longer or at other times.")));
+            "Covers only the losses of a leader, quorum or ring that polls detected. An unknown "
+            "leader may or may not be an outage. Swimscope does not test writes, which can fail "
+            "for longer or at other times.")));
     story += writeSection(phrase("Leader changes"),
                           writeEvents(isLeaderChange, kMaxReportedLeaderChanges),
                           note(phrase("Each time is that of the detection. The election can be "

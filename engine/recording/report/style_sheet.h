@@ -75,6 +75,7 @@ text{fill:var(--color,var(--text2))}
 .share.dead{fill:var(--dead);opacity:1}
 .share.disputed{fill:var(--disputed);opacity:1}
 .leader rect{fill:var(--info-back);stroke:var(--info);stroke-width:.5}
+.leader-unknown rect{fill:none;stroke:var(--left);stroke-dasharray:3 2}
 .no-quorum rect{fill:var(--dead)}
 .no-quorum text{fill:#fff}
 .culprit{fill:var(--color)}

@@ -10,6 +10,7 @@
 #include "engine/base/format.h"
 #include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
+#include "engine/recording/timeline/leader_periods.h"
 
 namespace swimscope::recording::report {
 
@@ -293,17 +294,17 @@ Markup TimelinePainter::drawLeaders(const LaneRow& row) const {
             continue;
         }
         drawnUntil[interval.isOutage] = left + width;
-        const std::string text = interval.isOutage ? m_language.render(base::phrase("No leader"))
-                                                   : base::printableName(interval.leader);
+        const std::string text = m_language.render(formatLeaderLabel(interval));
         Markup bar =
             element("title", Markup(text)) + drawRect("", left, m_y + 1, width, kLaneHeight);
-        if (width >= (interval.isOutage ? estimateWidth(text) + 8 : kMinLabeledWidth)) {
+        if (width >= (interval.leader.empty() ? estimateWidth(text) + 8 : kMinLabeledWidth)) {
             bar += drawText("", left + 4, m_y + 12, elide(text, width - 8));
         }
         if (interval.isOutage) {
             outages += element("g", {{"class", "no-quorum"}}, bar);
         } else {
-            leaders += element("g", {{"class", "leader"}}, bar);
+            const char* style = interval.leader.empty() ? "leader-unknown" : "leader";
+            leaders += element("g", {{"class", style}}, bar);
         }
     }
     // The next leader must not cover a short outage.

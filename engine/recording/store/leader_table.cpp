@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/input/raft_timing.h"
+
 namespace swimscope::recording::storage {
 
 namespace {
@@ -33,9 +35,12 @@ void LeaderSummarizer::update(base::WallTime now, const diagnosis::ClusterStatus
     }
     for (const auto& row : m_openRows) {
         if (std::ranges::count(current, row) == 0) {
+            const bool isName = !row.second.leader.empty();
+            const base::WallTime end = isName ? now - diagnosis::kRaftQueryInterval : now;
             m_batch.push_back(
-                {"UPDATE leaders SET until_ms = ? WHERE until_ms IS NULL AND site = ?",
-                 {now, row.first}});
+                {"UPDATE leaders SET until_ms = max(from_ms, ?) WHERE until_ms IS NULL AND site = "
+                 "?",
+                 {end, row.first}});
         }
     }
     for (const auto& row : current) {

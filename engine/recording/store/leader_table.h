@@ -13,7 +13,8 @@ bool hasLeaderTable(Database& database);
 void ensureLeaderTable(Database& database);
 
 /// Writes the table. A row is one value of a diagnosis::RaftSummary. The current rows are left
-/// open.
+/// open. The loss of a leader is detected up to one query interval late, so the row of a name ends
+/// that long before the change. No row covers the time in between.
 class LeaderSummarizer {
 public:
     /// `batch` must outlive the summarizer.

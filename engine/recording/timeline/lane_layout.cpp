@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "engine/base/natural_order.h"
+#include "engine/recording/timeline/leader_periods.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording {
@@ -239,7 +240,8 @@ std::vector<LaneRow> layOutLeaderLanes(const Summary& summary, const TimeRange& 
                                                  .name = lane.site,
                                                  .nodeCount = 0});
         for (const LeaderInterval& interval : lane.intervals) {
-            if (overlaps(interval.time, range) && (interval.isOutage || !interval.leader.empty())) {
+            const bool isKnown = interval.isOutage || !interval.leader.empty();
+            if (overlaps(interval.time, range) && (isKnown || isProlongedUnknown(interval))) {
                 row.leaders.push_back(interval);
             }
         }

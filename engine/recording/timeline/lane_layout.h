@@ -64,7 +64,8 @@ struct LaneRow {
     /// The restarts and tag changes of the row's nodes, sorted by time. They point into the
     /// summary.
     std::vector<const SummaryEvent*> marks{};
-    /// The periods of a Leader row with a leader or an outage, sorted by time. The rest is blank.
+    /// The periods of a Leader row, sorted by time. A short period with an unknown leader is
+    /// omitted.
     std::vector<LeaderInterval> leaders{};
 
     bool isExpandable() const { return kind == Kind::Group || kind == Kind::Remainder; }

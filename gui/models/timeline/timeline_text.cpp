@@ -2,6 +2,7 @@
 
 #include <QStringList>
 
+#include "engine/recording/timeline/leader_periods.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/text_format.h"
@@ -32,11 +33,15 @@ QString TimelineText::describeShares(const recording::StateShares& shares) {
 }
 
 QString TimelineText::leaderLabel(const recording::LeaderInterval& interval) {
-    return interval.isOutage ? tr("No leader") : TextFormat::escapeName(interval.leader);
+    return translatePhrase(recording::formatLeaderLabel(interval));
 }
 
 QString TimelineText::describeLeader(const recording::LeaderInterval& interval) {
-    return tr("%1: %2", "state and period").arg(leaderLabel(interval), period(interval.time));
+    const QString time = tr("%1 to %2 (%3)")
+                             .arg(TextFormat::shortTime(interval.time.from),
+                                  TextFormat::shortTime(interval.time.until),
+                                  translatePhrase(recording::formatPolledDuration(interval)));
+    return tr("%1: %2", "state and period").arg(leaderLabel(interval), time);
 }
 
 QString TimelineText::describeGap(const recording::TimeRange& gap) {

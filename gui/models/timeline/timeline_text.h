@@ -17,7 +17,7 @@ public:
     static QString period(const recording::TimeRange& time);
     static QString describeInterval(const recording::StateInterval& interval);
     static QString describeShares(const recording::StateShares& shares);
-    /// Returns the name of the leader, or "No leader".
+    /// Returns the name of the leader, "No leader" or "Leader unknown".
     static QString leaderLabel(const recording::LeaderInterval& interval);
     static QString describeLeader(const recording::LeaderInterval& interval);
     static QString describeGap(const recording::TimeRange& gap);

@@ -23,7 +23,7 @@ constexpr int kMinTickDistance = 96;
 constexpr int kTimeMarkerReach = 38;
 constexpr double kLaneBarShare = 0.8;
 constexpr int kMaxLaneBarHeight = 20;
-constexpr int kMinLeaderLabelWidth = 36;
+constexpr int kMinLeaderLabelWidth = 28;
 constexpr int kBandRadius = 4;
 /// Buckets that are further apart are not connected.
 constexpr std::chrono::seconds kMaxRttPause{15};
@@ -266,6 +266,10 @@ void TimelinePainter::paintLeaders(const recording::LaneRow& row, double top, do
             // The last pixel stays free, which separates two leaders.
             const double right = std::round(m_scene.scale.toX(interval.time.until)) - 1;
             const QRectF bar(left, top, std::max(right - left, 3.0), height);
+            if (!isOutage && interval.leader.empty()) {
+                paintLaneState(m_painter, bar, diagnosis::MemberState::Unknown);
+                continue;
+            }
             m_painter.setRenderHint(QPainter::Antialiasing);
             m_painter.setPen(isOutage ? theme().deadFill : neutral.outline);
             m_painter.setBrush(isOutage ? theme().deadFill : neutral.tint);
@@ -277,8 +281,9 @@ void TimelinePainter::paintLeaders(const recording::LaneRow& row, double top, do
             const int minWidth = isOutage ? QFontMetrics(font).horizontalAdvance(label) + 1
                                           : scaled(kMinLeaderLabelWidth);
             if (box.width() >= minWidth) {
-                paintText(box, elideMiddle(label, font, qRound(box.width())), font,
-                          isOutage ? theme().onAccent : neutral.text);
+                paintText(box,
+                          QFontMetrics(font).elidedText(label, Qt::ElideLeft, qRound(box.width())),
+                          font, isOutage ? theme().onAccent : neutral.text);
             }
         }
     }

@@ -154,11 +154,14 @@ TEST_F(IncidentReport, ListsEachPeriodWithoutALeaderOnce) {
     outage.subject = "dc1";
     summary.leaders = {{"dc1", {{between(30min + 5s, 40min), "", /*isOutage=*/true}}},
                        {"dc2", {{between(31min, 31min + 13s), "", /*isOutage=*/true}}},
-                       {"dc3", {{between(31min, 32min)}}}};
+                       {"dc3", {{between(32min, 32min + 43s)}}},
+                       {"dc4", {{between(33min, 33min + 29s)}}}};
     render();
-    expectInOrder({"Outages", "No leader in dc2", "about 20 s"});
+    expectInOrder(
+        {"Outages", "No leader in dc2", "about 10 s", "Leader unknown in dc3", "about 40 s"});
     EXPECT_FALSE(has("No leader in dc1"));
     EXPECT_FALSE(has("No leader in dc3"));
+    EXPECT_FALSE(has("in dc4"));
 }
 
 TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {

@@ -50,7 +50,7 @@ TEST_F(SummaryTables, StoresTheLeaderSeriesOfEachSite) {
     raft = {{"dc1", "a"}, {"dc2", "x"}};
     emit(0s, status);
     raft[0].leader.clear();
-    emit(10s, status);
+    emit(12s, status);
     raft[0].isLeaderless = true;
     emit(13s, status);
     raft.pop_back();
@@ -59,15 +59,16 @@ TEST_F(SummaryTables, StoresTheLeaderSeriesOfEachSite) {
     emit(27s, status);
     commit(30s);
 
-    const Leaders expected{{between(0s, 10s), "a"},
-                           {between(10s, 13s)},
+    // No query has confirmed a name in the last 10 seconds before its change.
+    const Leaders expected{{between(0s, 2s), "a"},
+                           {between(12s, 13s)},
                            {between(13s, 27s), "", /*isOutage=*/true},
                            {between(27s, 30s), "b"}};
     const Summary summary = readAll();
     ASSERT_EQ(summary.leaders.size(), 2U);
     EXPECT_EQ(summary.leaders[0].intervals, expected);
     EXPECT_EQ(summary.leaders[1].site, "dc2");
-    EXPECT_EQ(summary.leaders[1].intervals, (Leaders{{between(0s, 20s), "x"}}));
+    EXPECT_EQ(summary.leaders[1].intervals, (Leaders{{between(0s, 10s), "x"}}));
 
     const std::string exported = folder + "/export.swimscope";
     ASSERT_EQ(reasonOf(openReader()->exportRange(kAllTime, exported)), "");

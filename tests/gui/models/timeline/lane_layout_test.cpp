@@ -59,15 +59,18 @@ private Q_SLOTS:
         summary.leaders = {{"dc1",
                             {{{at(0), at(100)}, "a1"},
                              {{at(100), at(110)}},
-                             {{at(110), at(600)}, "", /*isOutage=*/true}}}};
+                             {{at(110), at(121)}, "", /*isOutage=*/true},
+                             {{at(121), at(600)}}}}};
         m_options.groupTag = "zone";
         const auto rows = layOutLanes(summary, m_options);
         QVERIFY(std::ssize(rows) <= m_options.capacity);
         const QStringList lines = TimelineText::describeRow(rows.at(0)).split('\n');
-        QCOMPARE(lines.size(), 3);
+        QCOMPARE(lines.size(), 4);
         QCOMPARE(lines[0], "Leader of dc1");
-        QVERIFY(lines[1].startsWith("No leader: "));
-        QVERIFY(lines[2].startsWith("a1: "));
+        QVERIFY(lines[1].startsWith("Leader unknown: "));
+        QVERIFY(lines[2].startsWith("No leader: "));
+        QVERIFY(lines[2].endsWith("(about 10 s)"));
+        QVERIFY(lines[3].startsWith("a1: "));
     }
 
     void groupsByTag() {

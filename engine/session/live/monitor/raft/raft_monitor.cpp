@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/diagnosis/input/raft_timing.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/status/cluster_status.h"
 
@@ -9,7 +10,8 @@ namespace swimscope::session {
 
 namespace {
 
-constexpr base::Duration kRaftQueryInterval = std::chrono::seconds(10);
+using diagnosis::kRaftQueryInterval;
+
 constexpr base::Duration kMaxRaftBackoff = std::chrono::minutes(5);
 constexpr base::Duration kMaxKnownRaftApiBackoff = std::chrono::seconds(20);
 constexpr base::Duration kFirstRaftQueryTimeout = std::chrono::milliseconds(1500);
@@ -77,7 +79,7 @@ void RaftMonitor::tick(base::Instant now) {
         }
         Schedule& schedule = m_schedules[target.agent];
         schedule.queriedAt = now;
-        schedule.interval = std::max(schedule.interval, kRaftQueryInterval);
+        schedule.interval = std::max<base::Duration>(schedule.interval, kRaftQueryInterval);
         m_client.query(now, target,
                        m_state.isStarting ? kFirstRaftQueryTimeout : kRaftQueryTimeout);
     }
