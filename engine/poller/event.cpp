@@ -26,6 +26,8 @@ const char* fetchErrorName(FetchError kind) {
             return "keyMismatch";
         case FetchError::InvalidResponse:
             return "invalidResponse";
+        case FetchError::OtherNode:
+            return "otherNode";
         case FetchError::Skipped:
             return "skipped";
         case FetchError::Other:

@@ -42,6 +42,7 @@ enum class FetchError : std::uint8_t {
     Truncated,           ///< The response ended before any usable data.
     KeyMismatch,         ///< The response is encrypted with a key that is not configured.
     InvalidResponse,     ///< The response is not a member list.
+    OtherNode,           ///< A node outside the monitored cluster has responded instead.
     Skipped,             ///< Not attempted, because the contact policy refuses the address.
     Other,
 };

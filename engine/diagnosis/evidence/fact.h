@@ -153,7 +153,7 @@ enum class Fact : std::uint8_t {
     VerdictDead,       ///< The node's verdict is Dead.
     IsSwimscope,       ///< The node is run by a Swimscope instance.
     Answers,           ///< The node recently accepted a connection or sent a response of any kind.
-    ProcessExited,     ///< The node's own host refuses connections, and the node sends no acks.
+    ProcessExited,     ///< The node's port is closed or has another owner, and it sends no acks.
     HostSilent,        ///< The node's host does not respond, and FailedTogether is absent.
     ProcessSilent,     ///< The host accepts connections, but the process responds to nothing.
     FailureConfirmed,  ///< Peers report the node down, or no peer is left to report on it.

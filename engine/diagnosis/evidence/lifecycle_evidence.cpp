@@ -31,7 +31,8 @@ void addContactFacts(const ClusterSnapshot& snapshot, const Facts& cluster, Node
     const bool isOwnHost =
         !reach->fetchedAt() || reach->address() == reach->fetchedFrom() || isVerifiedAddress;
     node.facts.add(Fact::Answers, answers);
-    node.facts.add(Fact::ProcessExited, !answers && isRefused && isOwnHost);
+    const bool hasReleasedPort = isRefused || reach->failsWith(poller::FetchError::OtherNode);
+    node.facts.add(Fact::ProcessExited, !answers && hasReleasedPort && isOwnHost);
     // Heavy packet loss and long queues also make connections time out.
     const bool isDegraded =
         hasAckedWithin(kCongestedSilenceTime) ||

@@ -448,16 +448,20 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
     if (isWrongGuess(request, *view)) {
         m_former.remove(request.target.name);
         if (m_poll && m_poll->round) {
-            m_poll->round->recordFailure(request.target,
-                                         base::phrase("the node belongs to another cluster"));
+            m_poll->round->recordFailure(
+                request.target, base::phrase("a node outside this cluster responds there"));
         }
         return;
     }
     if (m_scheduler.isSavedNode(request)) {
         if (!context().savedNodes.canAccept(*view)) {
-            onRoundFetchFailed(
-                now, request,
-                {FetchError::InvalidResponse, base::phrase("the node belongs to another cluster")});
+            const FetchFailure failure{FetchError::OtherNode,
+                                       base::phrase("a node outside this cluster responds there")};
+            // A node that has moved to another cluster under its name has not exited.
+            if (view->observer != request.target.name) {
+                onFetchFailed(now, request, failure);
+            }
+            onRoundFetchFailed(now, request, failure);
             return;
         }
         context().knownMembers.addSeedSubnet(view->address.ip);

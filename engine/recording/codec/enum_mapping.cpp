@@ -64,6 +64,8 @@ std::optional<pb::FetchError> toWire(poller::FetchError value) {
             return pb::FETCH_ERROR_KEY_MISMATCH;
         case poller::FetchError::InvalidResponse:
             return pb::FETCH_ERROR_INVALID_RESPONSE;
+        case poller::FetchError::OtherNode:
+            return pb::FETCH_ERROR_OTHER_NODE;
         case poller::FetchError::Skipped:
             return pb::FETCH_ERROR_SKIPPED;
         case poller::FetchError::Other:

@@ -41,6 +41,8 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     Phrase reason = hasExited ? phrase("connection refused") : phrase("host down or unreachable");
     if (!endedPod.empty()) {
         reason = phrase("pod not running");
+    } else if (hasExited && !node.facts.has(Fact::Refused)) {
+        reason = phrase("address reused");
     } else if (hasRejoined && !hasExited) {
         reason = phrase("gossip port unreachable");
     }

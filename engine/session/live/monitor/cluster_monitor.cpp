@@ -320,6 +320,12 @@ void ClusterMonitor::handleFetch(base::Instant now, poller::PollerEvent event, O
         m_analyzer.handle(now, event);
         m_history.handleView(now, *view);
         m_outbox.setProduct(m_analyzer.product());
+    } else if (std::string owner = findOnlyNodeAt(status(), view->address); !owner.empty()) {
+        // Without a result, the analyzer would keep the owner's last poll as current evidence.
+        m_analyzer.handle(
+            now, poller::FetchFailed{view->address, std::move(owner),
+                                     base::phrase("a node outside this cluster responds there"),
+                                     poller::FetchError::OtherNode});
     }
     updateSeedChecker(event);
     handleView(now, view);
@@ -486,9 +492,9 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
     m_outbox.report(swim::Event(std::move(reported)));
 }
 
-/// Returns true if the user fetched this member list from a node outside the monitored cluster,
-/// that is, from a non-seed that lists no known member and runs no registered instance. Such a list
-/// is displayed but not analyzed.
+/// Returns true if the member list is from a node outside the monitored cluster, that is, from a
+/// non-seed that lists no known member and runs no registered instance. The user may have fetched
+/// it, or the node has taken over a member's address. Such a list is displayed but not analyzed.
 bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
     const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
     const bool hasMonitoredCluster = m_config.settings.autoStart && !status().members.empty();

@@ -359,6 +359,29 @@ TEST_P(HistorySeparation, JoinCommandDoesNotFallBackOnTheFormerCluster) {
     EXPECT_TRUE(laptop.hasReported("10.8.0.99")) << laptop.transcript();
 }
 
+// Serf would redial the address, and so make the new node a member.
+TEST(ReusedAddress, LeavesItsFormerNodeDownAlsoInTheNextSession) {
+    SharedHistories network(/*isSerf=*/false, /*seed=*/1);
+    network.startRange(1, 4, 'a');
+    network.connect({1});
+    const auto listFindings = [&network] {
+        Texts titles = network.listFindings();
+        // The repeated announcements of the fixture's agents look like refutations.
+        titles.erase("Several nodes flapping (repeated suspicions and refutations)");
+        return titles;
+    };
+    network.find(3)->stop();
+    network.run(70s);
+    ASSERT_EQ(listFindings(), Texts{"Node down: n3 (host down or unreachable)"});
+
+    network.start(3, 'c', "stranger");
+    network.run(2min);
+    EXPECT_EQ(listFindings(), Texts{"Node down: n3 (address reused)"});
+    network.connect({1});
+    EXPECT_EQ(listFindings(), Texts{"Node down: n3 (address reused)"});
+    EXPECT_EQ(network.listShown(), network.listAgents('a'));
+}
+
 /// Changes two clusters of one to five nodes at random, and connects to them in between.
 class RandomHistories : public testing::TestWithParam<std::uint64_t>, public SharedHistories {
 protected:
