@@ -61,6 +61,12 @@ void Summarizer::addStatus(base::WallTime now, base::Instant instant,
         !std::ranges::all_of(status.members, &diagnosis::MemberStatus::isSwimscopeNode)) {
         m_period->hasReplacedNodes = true;
         m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
+        // No later session can restore the earlier findings either, so they end. Those that this
+        // session has restored are in its status, and flush() reopens their rows.
+        m_batch.push_back(
+            {"UPDATE findings SET is_resolved = 1 "
+             "WHERE NOT is_resolved AND until_ms NOTNULL",
+             {}});
     }
     m_period->nodes.update(from, instant - (now - from), status, m_exceptions);
     m_leaders.update(from, status);

@@ -249,6 +249,23 @@ void markUnresolved(diagnosis::Finding& finding) {
     finding.endMargin = {};
 }
 
+/// Ends a finding that a later session does not continue. Its condition may persist.
+void markNoLongerChecked(diagnosis::Finding& finding) {
+    finding.state = diagnosis::FindingState::Resolved;
+    finding.until = finding.since;
+    finding.endMargin = diagnosis::kUnboundedMargin;
+}
+
+/// Applies the state of a row to its finding. Summarizer ends the row of an unrestored finding
+/// without rewriting the data.
+void applyRowState(diagnosis::Finding& finding, bool isResolved) {
+    if (!isResolved) {
+        markUnresolved(finding);
+    } else if (!finding.until) {
+        markNoLongerChecked(finding);
+    }
+}
+
 /// Returns all saved nodes, including those that Swimscope ran.
 std::vector<diagnosis::SavedMember> querySavedMembers(Database& database) {
     std::vector<diagnosis::SavedMember> members;
@@ -261,26 +278,29 @@ std::vector<diagnosis::SavedMember> querySavedMembers(Database& database) {
     return members;
 }
 
-/// Removes the findings that concern another cluster than that of the saved nodes.
-void removeForeignFindings(Database& database, diagnosis::HistoryRestored& history) {
+/// Ends the active findings that may concern another cluster than that of the saved nodes. They
+/// stay in `history`, so that the next status groups its incidents as the summary does.
+void endForeignFindings(Database& database, base::WallTime end,
+                        diagnosis::HistoryRestored& history) {
+    if (database.queryInteger("SELECT count(*) FROM nodes WHERE length(data) = 0") == 0) {
+        return;
+    }
     std::set<std::string_view> saved;
     for (const diagnosis::SavedMember& member : history.members) {
         saved.insert(member.name);
     }
-    const bool hasForeignNodes =
-        database.queryInteger("SELECT count(*) FROM nodes WHERE length(data) = 0") > 0;
     const auto isSaved = [&saved](const std::string& node) { return saved.contains(node); };
-    std::erase_if(history.findings, [&](const diagnosis::SavedFinding& entry) {
-        const diagnosis::Finding& finding = entry.finding;
-        if (hasForeignNodes) {
-            // A partition names only its smaller groups, and may separate the two clusters.
-            return finding.cause == diagnosis::CauseCode::Partition || finding.nodes.empty() ||
-                   !std::ranges::all_of(finding.nodes, isSaved);
+    for (diagnosis::SavedFinding& entry : history.findings) {
+        diagnosis::Finding& finding = entry.finding;
+        // A partition names only its smaller groups, and may separate the two clusters.
+        const bool isForeign = finding.cause == diagnosis::CauseCode::Partition ||
+                               finding.nodes.empty() ||
+                               !std::ranges::all_of(finding.nodes, isSaved);
+        if (isForeign) {
+            markNoLongerChecked(finding);
+            entry.observedUntil = end;
         }
-        // An earlier session may have recorded another cluster.
-        const bool isResolved = finding.until.has_value();
-        return isResolved && !finding.nodes.empty() && std::ranges::none_of(finding.nodes, isSaved);
-    });
+    }
 }
 
 }  // namespace
@@ -303,9 +323,7 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
                 cache.emplace(key, span.finding);
             }
         }
-        if (!span.isResolved) {
-            markUnresolved(span.finding);
-        }
+        applyRowState(span.finding, span.isResolved);
         summary.findings.push_back(std::move(span));
     };
     summary.isTruncated |= !querySpans(database, "findings", "rowid, is_resolved, detected_ms",
@@ -363,15 +381,16 @@ diagnosis::HistoryRestored queryLastState(Database& database) {
             saved.observedUntil = lost->since;
         }
     }
+    endForeignFindings(database, end, history);
     database.run(
         "SELECT from_ms, until_ms, data FROM findings "
         "WHERE is_resolved AND until_ms <= ? ORDER BY until_ms DESC LIMIT ?",
         {end, diagnosis::kMaxResolvedFindings}, [&](const Row& row) {
-            if (auto finding = decodeFinding(row.blob(2)); finding && finding->until) {
+            if (auto finding = decodeFinding(row.blob(2))) {
+                applyRowState(*finding, /*isResolved=*/true);
                 history.findings.push_back({*std::move(finding), row.time(0), row.time(1)});
             }
         });
-    removeForeignFindings(database, history);
     return history;
 }
 

@@ -258,7 +258,8 @@ std::vector<FindingsModel::SpanRef> FindingsModel::collectFindings() const {
         if (span.isResolved) {
             spans.emplace_back(m_summary, &span);
         } else if (m_status) {
-            // The session did not restore the finding, so its end is unknown.
+            // The session has not restored the finding. The history ends it only once the
+            // session has reached the cluster.
             const auto ended = std::make_shared<FindingSpan>(span);
             ended->isResolved = true;
             ended->finding.endMargin = diagnosis::kUnboundedMargin;

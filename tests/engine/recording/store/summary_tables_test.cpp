@@ -111,6 +111,45 @@ TEST_F(SummaryTables, FindingThatEndedInAGapHasNoObservedEnd) {
     EXPECT_FALSE(summary.findings[0].isEndObserved());
 }
 
+TEST_F(SummaryTables, UnrestoredFindingEndsOnceASessionReachesTheCluster) {
+    startSession();
+    auto status = makeStatus({makeMember("a")});
+    status.findings = {makeFinding("a", 0s)};
+    emit(0s, status);
+    commit(10s);
+    startSession(20s);
+    emit(20s, makeStatus({}));
+    commit(25s);
+    EXPECT_FALSE(readAll().findings.at(0).isResolved);
+
+    emit(30s, makeStatus({makeMember("a")}));
+    commit(40s);
+    const FindingSpan span = readAll().findings.at(0);
+    EXPECT_EQ(span.time, between(0s, 10s));
+    EXPECT_TRUE(span.isResolved && span.finding.isNoLongerChecked());
+    const diagnosis::SavedFinding saved = valueOf(openReader()->readLastState()).findings.at(0);
+    EXPECT_EQ(saved.finding, span.finding);
+    EXPECT_EQ(saved.observedUntil, kStart + 10s);
+}
+
+TEST_F(SummaryTables, LastStateHasTheFindingsOfAnotherClusterAsNoLongerChecked) {
+    startSession();
+    writer->setExceptions({{"foreign", std::nullopt}});
+    auto status = makeStatus({makeMember("a"), makeMember("foreign")});
+    status.findings = {makeFinding("a", 0s), makeFinding("foreign", 0s)};
+    status.findings[0].nodes = {"a"};
+    status.findings[1].nodes = {"foreign"};
+    emit(0s, status);
+    commit(10s);
+    const diagnosis::HistoryRestored state = valueOf(openReader()->readLastState());
+    ASSERT_EQ(state.findings.size(), 2U);
+    for (const diagnosis::SavedFinding& saved : state.findings) {
+        const bool isForeign = saved.finding.nodes.at(0) == "foreign";
+        EXPECT_EQ(saved.finding.state == diagnosis::FindingState::Resolved, isForeign);
+        EXPECT_EQ(saved.finding.isNoLongerChecked(), isForeign);
+    }
+}
+
 TEST_F(SummaryTables, LastStateIsThatOfTheLastCommit) {
     recordSample();
     startSession(60s);
@@ -125,9 +164,10 @@ TEST_F(SummaryTables, LastStateIsThatOfTheLastCommit) {
     ASSERT_EQ(state.members.size(), 1U);
     EXPECT_EQ(state.members[0].successor, "b");
     EXPECT_EQ(base::asText(state.members[0].meta), "dc=eu");
-    ASSERT_EQ(state.findings.size(), 1U);
+    ASSERT_EQ(state.findings.size(), 2U);
     EXPECT_EQ(state.findings[0].since, kStart + 50s);
     EXPECT_EQ(state.findings[0].observedUntil, kStart + 62s);
+    EXPECT_TRUE(state.findings[1].finding.isNoLongerChecked()) << "that of the first session";
 }
 
 TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
