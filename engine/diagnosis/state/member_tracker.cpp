@@ -62,7 +62,7 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs) {
 
 void MemberTracker::evaluateAll(const EvaluationInputs& inputs, bool sameMode) {
     syncRows(inputs.matrix.members());
-    insertRestoredMembers(inputs.matrix);
+    insertRestoredMembers(inputs.now, inputs.matrix);
     std::optional<CachedResult> cached;
     for (std::size_t row = 0; row < m_members.size(); ++row) {
         const bool wasStable = m_tracking[row] && m_tracking[row]->stable;
@@ -162,7 +162,7 @@ void MemberTracker::syncRows(const MemberNames& names) {
     m_memberIndex.reset();
 }
 
-void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
+void MemberTracker::insertRestoredMembers(base::Instant now, const ViewMatrix& matrix) {
     for (MemberStatus& status : std::exchange(m_restored, {})) {
         const auto row = matrix.findMember(status.name());
         if (!row) {
@@ -177,6 +177,11 @@ void MemberTracker::insertRestoredMembers(const ViewMatrix& matrix) {
         if (status.isSwimscopeNode() && isAtOtherAddress) {
             // Another node has taken the name.
             continue;
+        }
+        if (m_tracking[*row] && m_members[*row].verdict() != status.verdict()) {
+            // The node was restored earlier, and now counts as left because it is in another
+            // cluster.
+            m_changes.addChanges(now, m_members[*row], m_members[*row].evaluation(), status);
         }
         m_tracking[*row] = base::Ref<TrackingState>::make();
         m_tracking[*row].edit().acknowledged = status.isAcknowledged();

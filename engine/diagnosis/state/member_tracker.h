@@ -83,7 +83,7 @@ private:
     /// member lists. May contain duplicates.
     static std::vector<std::size_t> rowsWithOtherEvidence(const EvaluationInputs& inputs);
     void syncRows(const MemberNames& names);
-    void insertRestoredMembers(const ViewMatrix& matrix);
+    void insertRestoredMembers(base::Instant now, const ViewMatrix& matrix);
     std::optional<std::size_t> findRow(std::string_view member) const;
     bool isNontrivialRow(std::size_t row) const;
     void evaluateAll(const EvaluationInputs& inputs, bool sameMode);
