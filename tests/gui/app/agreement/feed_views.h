@@ -47,12 +47,21 @@ inline Values parseCounts(const QString& text) {
 class FeedViews {
 public:
     void handle(const events::FeedRecord& record) {
+        const diagnosis::ClusterStatusRef previous = m_state.status;
         m_state.handle(record, [](logging::Level, const std::string&) {});
         if (record.as<events::StatusUpdate>()) {
             m_clock = {record.instant, record.wallTime};
+            if (previous) {
+                noteRemovals(*previous);
+            }
         } else if (const auto* message = std::get_if<events::MessageRef>(&record.value)) {
             m_messages[(*message)->id] = *message;
         }
+    }
+
+    /// Returns true if the last removal of `node` from the status was at `time` or later.
+    bool wasRemovedSince(const QString& node, base::WallTime time) const {
+        return m_removalTimes.contains(node) && m_removalTimes[node] >= time;
     }
 
     Values cliHealth() const {
@@ -131,6 +140,13 @@ public:
 
 private:
     const diagnosis::ClusterStatus& status() const { return *m_state.status; }
+    void noteRemovals(const diagnosis::ClusterStatus& previous) {
+        for (const diagnosis::MemberStatus& member : previous.members) {
+            if (status().find(member.name()) == nullptr) {
+                m_removalTimes[toText(member.name())] = m_clock.wall;
+            }
+        }
+    }
     static QJsonObject parse(cli::JsonLine line) {
         return QJsonDocument::fromJson(QByteArray::fromStdString(line.finish())).object();
     }
@@ -176,6 +192,7 @@ private:
 
     service::ClusterState m_state;
     cli::WallAnchor m_clock;
+    QMap<QString, base::WallTime> m_removalTimes;
     std::map<events::MessageId, events::MessageRef> m_messages;
 };
 

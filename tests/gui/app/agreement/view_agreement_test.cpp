@@ -314,10 +314,8 @@ private:
         compareCounts();
         compareStates(node);
         compareSuspicions(node);
-        if (!hasUnrestoredFinding()) {
-            compareIncidents();
-            compareIncidentTimes();
-        }
+        compareIncidents();
+        compareIncidentTimes();
         compareMessageResults();
         m_snapshots[bridge().historyBridge().location()][now()] = takeSnapshot();
     }
@@ -347,10 +345,37 @@ private:
                         m_feed->metricsStates());
         }
         if (!bridge().nodes().connectionLostSince()) {
-            expectEqual("states, table and Timeline", states, m_window.timelineStates());
+            compareTimelineStates();
+            compareConsoleStates();
         }
         expectEqual("periods, Timeline and report", m_window.timelinePeriods(),
                     m_window.reportPeriods());
+    }
+    /// A lane lasts until the removal of its node, so it can still reach the end of the Timeline.
+    void compareTimelineStates() {
+        const Values states = m_window.tableStates();
+        const base::WallTime end = m_window.timelineEnd();
+        Values lanes = m_window.timelineStates();
+        lanes.removeIf([&](const auto& lane) {
+            return !states.contains(lane.key()) && m_feed->wasRemovedSince(lane.key(), end);
+        });
+        expectEqual("states, table and Timeline", states, lanes);
+    }
+    /// The rows of a local node, and those of a suspicion, precede the verdict.
+    void compareConsoleStates() {
+        if (!bridge().status().isObserving()) {
+            return;
+        }
+        const auto mergeSuspect = [](Values states) {
+            for (QString& state : states) {
+                state.replace(QRegularExpression("alive|suspect"), "alive or suspect");
+            }
+            return states;
+        };
+        const Values states = omit(m_window.tableStates(), "disputed|unknown");
+        Values rows = m_window.consoleStates(m_sessionStart);
+        rows.removeIf([&states](const auto& row) { return !states.contains(row.key()); });
+        expectIncluded("states, table and Console", mergeSuspect(states), mergeSuspect(rows));
     }
     void compareSuspicions(const QString& node) {
         Values counts = m_window.timelineSuspicions();
@@ -368,14 +393,6 @@ private:
         expectEqual("suspicions, Timeline and inspector", counts,
                     m_window.inspectorSuspicions(node));
     }
-    /// A known limit: the views group such a finding of an earlier session in different ways.
-    bool hasUnrestoredFinding() const {
-        const Values active = m_feed->cliStarts();
-        return std::ranges::any_of(bridge().history().summary()->findings, [&](const auto& span) {
-            return !span.isResolved && span.time.until < m_sessionStart &&
-                   !active.contains(toText(span.finding.id));
-        });
-    }
     void compareIncidents() {
         const Values active = m_window.listIncidents();
         const Values all = m_window.listAllIncidents();
@@ -386,16 +403,24 @@ private:
         expectEqual("incidents, list and report", countEach(all.values()),
                     countEach(m_window.reportIncidents()));
     }
+    /// The window and the recording convert times in whole milliseconds, so two views can differ by
+    /// one. They then show different seconds if the time is that close to a whole second.
     void compareIncidentTimes() {
-        const Values starts = m_window.listStarts();
-        expectIncluded("starts, list and CLI", starts, m_feed->cliStarts());
-        expectIncluded("starts, list and Timeline", starts, m_window.timelineStarts());
-        expectEqual("starts, list and report", starts, m_window.reportStarts());
-        expectEqual("starts, list and metrics", m_window.listLeadStarts(), m_feed->metricsStarts());
-        const Values ends = m_window.listEnds();
-        expectIncluded("ends, list and CLI", ends, m_feed->cliEnds());
-        expectIncluded("ends, list and Timeline", ends, m_window.timelineEnds());
-        expectIncluded("ends, list and report", ends, m_window.reportEnds());
+        const QStringList rounded = m_window.listIdsNearWholeSecond();
+        const auto exact = [&rounded](Values times) {
+            times.removeIf([&rounded](const auto& time) { return rounded.contains(time.key()); });
+            return times;
+        };
+        const Values starts = exact(m_window.listStarts());
+        expectIncluded("starts, list and CLI", starts, exact(m_feed->cliStarts()));
+        expectIncluded("starts, list and Timeline", starts, exact(m_window.timelineStarts()));
+        expectEqual("starts, list and report", starts, exact(m_window.reportStarts()));
+        expectEqual("starts, list and metrics", exact(m_window.listLeadStarts()),
+                    exact(m_feed->metricsStarts()));
+        const Values ends = exact(m_window.listEnds());
+        expectIncluded("ends, list and CLI", ends, exact(m_feed->cliEnds()));
+        expectIncluded("ends, list and Timeline", ends, exact(m_window.timelineEnds()));
+        expectIncluded("ends, list and report", ends, exact(m_window.reportEnds()));
     }
     void compareMessageResults() {
         const Values results = m_window.consoleResults();
@@ -475,6 +500,7 @@ private Q_SLOTS:
             QTest::addRow("SWIMSCOPE_SEED=%d", seed) << seed;
         }
         if (isDefaultRun) {
+            QTest::addRow("SWIMSCOPE_SEED=28, a restored node in another cluster") << 28;
             QTest::addRow("SWIMSCOPE_SEED=82, a join through a reused address") << 82;
             QTest::addRow("SWIMSCOPE_SEED=269, a send to an address from the history") << 269;
         }

@@ -99,6 +99,27 @@ public:
         console.setGroupVisible(ConsoleModel::Routine, false);
         return counts;
     }
+    /// Returns the last state that the rows from `since` on report for each node.
+    Values consoleStates(base::WallTime since) const {
+        using enum events::JournalKind;
+        ConsoleModel& console = bridge().console();
+        console.setGroupVisible(ConsoleModel::Routine, true);
+        Values states;
+        for (int row = 0; row < console.rowCount(); ++row) {
+            const events::JournalEntry* entry = console.at(row).entry();
+            if (!entry || entry->time < since || entry->node().empty() ||
+                entry->category() != events::JournalCategory::Members) {
+                continue;
+            }
+            if (entry->kind == Reaped || entry->kind == Replaced) {
+                states.remove(toText(entry->node()));
+            } else if (entry->state) {
+                states[toText(entry->node())] = wire::stateName(*entry->state);
+            }
+        }
+        console.setGroupVisible(ConsoleModel::Routine, false);
+        return states;
+    }
     Values consoleResults() const {
         Values results;
         const ConsoleModel& console = bridge().console();
@@ -130,15 +151,34 @@ public:
     }
     Values listStarts() const { return readStarts(listRows()); }
     Values listEnds() const { return readEnds(listRows()); }
+    /// Returns the IDs of the findings, and of their incidents, that start or end within a
+    /// millisecond of a whole second.
+    QStringList listIdsNearWholeSecond() const {
+        const auto isNear = [](base::WallTime time) {
+            return (time.time_since_epoch() + 1ms) % 1s <= 1ms;
+        };
+        QStringList ids;
+        for (const recording::RecordedIncident& incident : listRows()) {
+            for (const recording::FindingSpan* span : incident.spans) {
+                if (isNear(span->time.from) || (span->isResolved && isNear(span->time.until))) {
+                    ids << toText(span->finding.id) << toText(incident.id);
+                }
+            }
+        }
+        return ids;
+    }
     /// Returns the active and the resolved incidents.
     Values listAllIncidents() const { return describeIncidents(listRows()); }
 
+    /// The summary is not reloaded for less than a pixel, so its end can precede the present.
+    base::WallTime timelineEnd() const {
+        const TimelineScene& scene = showTimeline();
+        return std::min(scene.scale.range.until, scene.summary->range.until);
+    }
     Values timelineStates() const {
         Values states;
-        const TimelineScene& scene = showTimeline();
-        // The summary is not reloaded for less than a pixel.
-        const base::WallTime end = std::min(scene.scale.range.until, scene.summary->range.until);
-        for (const recording::LaneRow& row : scene.rows) {
+        const base::WallTime end = timelineEnd();
+        for (const recording::LaneRow& row : showTimeline().rows) {
             if (!row.intervals.empty() && row.intervals.back().time.until >= end) {
                 states[toText(row.name)] = memberStateName(row.intervals.back().state);
             }
