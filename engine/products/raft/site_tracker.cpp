@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "engine/diagnosis/input/raft_timing.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/status/cluster_status.h"
 
@@ -56,6 +57,18 @@ bool awaitsSuccessor(const ClusterSnapshot& snapshot, const Site& site) {
     return site.api->receivedAt > failedAt && site.api->receivedAt < failedAt + kElectionTime;
 }
 
+/// Returns true if the last announcement of a leader is better evidence than the API's answers.
+bool isAnswerSuperseded(base::Instant now, const Site& site, base::Instant announcedAt) {
+    if (!site.api || !site.hasMajority() ||
+        site.api->leader == site.pool->summary.announcedLeader) {
+        return false;
+    }
+    // A report without a leader combines the answers of one query interval.
+    const bool mayHaveOlderAnswers =
+        !site.isLeaderNamed() && now < announcedAt + kRaftQueryInterval;
+    return site.api->receivedAt < announcedAt || mayHaveOlderAnswers;
+}
+
 RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evidence,
                             const Site& site, base::Instant announcedAt) {
     RaftSummary raft{.site = site.name, .isPending = site.outage == Site::Outage::Undecided};
@@ -63,9 +76,7 @@ RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evi
         raft.peers = site.api->peers;
     }
     const std::string& announced = site.pool->summary.announcedLeader;
-    const bool isAnswerSuperseded =
-        site.api && site.api->receivedAt < announcedAt && site.api->leader != announced;
-    if (isAnswerSuperseded && site.hasMajority()) {
+    if (isAnswerSuperseded(snapshot.now(), site, announcedAt)) {
         // Only an answer ends a reported outage, so the leader is unknown until then.
         const bool isOutageReported = site.outage != Site::Outage::None && !raft.isPending;
         if (!isOutageReported && site.isResponding(announced)) {

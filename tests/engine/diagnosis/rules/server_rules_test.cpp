@@ -326,6 +326,10 @@ TEST(ServerRules, AnnouncementSupersedesAnOlderAnswer) {
         EXPECT_EQ(describeLeader(scenario), "s2");
 
         pool.answers = answers;
+        pool.answers[0].leader.clear();
+        pollConsul(scenario, {pool}, /*rounds=*/1);
+        EXPECT_EQ(describeLeader(scenario), "s2") << "one agent has not learned of the election";
+
         pool.answers[0].leader = makeRaftAnswer("c1", "s3").leader;
         pollConsul(scenario, {pool}, /*rounds=*/1);
         EXPECT_EQ(describeLeader(scenario), "s3");
