@@ -64,8 +64,20 @@ bool isPreexistingDispute(const RowUpdate& update) {
     return !beganWithJoin && tracking.conflictSince <= tracking.observedSince;
 }
 
+/// Returns true if the first contact with a member shows that it is running, although the first
+/// member lists had it as dead or left. They come from one side of a partition.
+bool isFoundRunning(const EvaluationInputs& inputs, const RowUpdate& update) {
+    if (!inputs.isAwaitingFirstContacts || !update.before) {
+        return false;
+    }
+    const Verdict listed = update.before->verdict();
+    const bool wasDown = listed == Verdict::Dead || listed == Verdict::Left;
+    return wasDown && update.before->isStartTimeEstimated() &&
+           update.evaluation.verdict() == Verdict::Alive;
+}
+
 bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update) {
-    if (inputs.isAfterGap || isPreexistingDispute(update)) {
+    if (inputs.isAfterGap || isPreexistingDispute(update) || isFoundRunning(inputs, update)) {
         return true;
     }
     const bool arrives =

@@ -258,9 +258,11 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     // evaluation changed nothing. A new member also qualifies, because evaluating it again would
     // give the same result.
     tracking.stable = (same || isNew) && isStillTriviallyAlive(inputs, row, m_members[row]);
+    const bool isStateJustFound =
+        m_members[row].isStartTimeEstimated() && m_members[row].verdictSince() == inputs.now;
     if (unknown || !(m_hasBaseline || inputs.hasCompletedRound)) {
         tracking.observedSince.reset();
-    } else if (inputs.isAfterGap) {
+    } else if (inputs.isAfterGap || isStateJustFound) {
         tracking.observedSince = inputs.now;
     } else {
         tracking.observedSince = tracking.observedSince.value_or(inputs.now);

@@ -359,6 +359,23 @@ TEST(ServerRules, LeaderIsUnknownIfTheEvidenceDoesNotShowItsLoss) {
     EXPECT_EQ(describeLeader(blocked), "unknown") << "only gossip may be blocked";
 }
 
+TEST(ServerRules, RemovedServerThatRunsAtTheFirstContactHasNoExactStartTime) {
+    test::AnalyzerFixture scenario;
+    ConsulPool majority = makeConsulServers(3);
+    ConsulPool minority = majority;
+    majority.depart("s3", majority.left);
+    minority.depart("s1", minority.failed);
+    minority.depart("s2", minority.failed);
+    scenario.feed(UdpProbingChanged{true});
+    pollConsul(scenario, {majority}, /*rounds=*/1);
+    ASSERT_EQ(scenario.status().find("s3")->verdict(), Verdict::Left);
+    for (int round = 0; round < 8; ++round) {
+        pollConsul(scenario, {majority, minority}, /*rounds=*/1);
+        EXPECT_TRUE(scenario.status().find("s3")->isStartTimeEstimated()) << round;
+    }
+    EXPECT_TRUE(scenario.status().find("s3")->nodeVerdict().disputed) << scenario.dump();
+}
+
 TEST(ServerRules, PartitionNamesTheGroupOfTheLeader) {
     test::AnalyzerFixture scenario;
     ConsulPool first = makeConsulServers(5);
