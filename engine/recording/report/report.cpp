@@ -40,13 +40,6 @@ Phrase describeDuration(const FindingSpan& span) {
     return isExact ? length : phrase("at least {0}", length);
 }
 
-bool hasOutageFinding(const Summary& summary, const std::string& site, TimeRange time) {
-    return std::ranges::any_of(summary.findings, [&](const FindingSpan& span) {
-        return isOutage(span.finding.cause) && span.finding.subject == site &&
-               overlaps(span.time, time);
-    });
-}
-
 Phrase describeEnd(const FindingSpan& span) {
     if (span.isResolved) {
         return span.finding.isNoLongerChecked() ? phrase("No longer checked") : phrase("Resolved");
@@ -160,8 +153,8 @@ private:
     Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
     Markup writeStoryEntry(const Markup& title, const FindingSpan& span) const;
     Markup writeStoryEntries(std::size_t number, const RecordedIncident& incident) const;
-    /// Lists the periods without a known leader, except those of an outage that has a finding.
-    Markup writeLeaderlessPeriods() const;
+    /// Lists `incidents` and the periods without a known leader, in order of their starts.
+    Markup writeOutages(std::multimap<base::WallTime, Markup> incidents) const;
     /// Lists the outages, the leader changes, and then the other warnings and critical incidents.
     Markup writeStory() const;
     /// Collapses the lines beyond kVisibleEvidenceLines.
@@ -320,19 +313,15 @@ Markup ReportWriter::writeStoryEntries(std::size_t number, const RecordedInciden
     return element("div", {{"class", "incident"}}, entries);
 }
 
-Markup ReportWriter::writeLeaderlessPeriods() const {
+Markup ReportWriter::writeOutages(std::multimap<base::WallTime, Markup> incidents) const {
     std::multimap<base::WallTime, Markup> entries;
     for (const LeaderLane& lane : m_summary.leaders) {
         for (const LeaderInterval& interval : lane.intervals) {
-            Phrase title;
-            if (isProlongedUnknown(interval)) {
-                title = phrase("Leader unknown in {0}", lane.site);
-            } else if (interval.isOutage &&
-                       !hasOutageFinding(m_summary, lane.site, interval.time)) {
-                title = phrase("No leader in {0}", lane.site);
-            } else {
+            if (!interval.isOutage && !isProlongedUnknown(interval)) {
                 continue;
             }
+            const Phrase title = interval.isOutage ? phrase("No leader in {0}", lane.site)
+                                                   : phrase("Leader unknown in {0}", lane.site);
             const Markup duration = element("b", text(formatPolledDuration(interval)));
             entries.emplace(interval.time.from,
                             makeListEntry(Markup(formatTime(interval.time.from)),
@@ -343,34 +332,40 @@ Markup ReportWriter::writeLeaderlessPeriods() const {
     while (entries.size() > kMaxReportedLeaderChanges) {
         entries.erase(entries.begin());
     }
+    const std::size_t listed = entries.size();
+    incidents.merge(entries);
     Markup list;
-    for (const auto& [start, entry] : entries) {
+    for (const auto& [start, entry] : incidents) {
         list += entry;
     }
-    if (entries.size() < total) {
-        list += note(phrase("The report lists the last {0} of {1} events.", entries.size(), total));
+    if (listed < total) {
+        list += note(phrase("The report lists the last {0} of {1} events.", listed, total));
     }
     return list;
 }
 
 Markup ReportWriter::writeStory() const {
-    Markup outages;
+    std::multimap<base::WallTime, Markup> outageIncidents;
     Markup faults;
     for (std::size_t i = 0; i < m_contents.incidents.size(); ++i) {
         const RecordedIncident& incident = m_contents.incidents[i];
-        if (incident.severity != Severity::Info) {
-            Markup& list = isOutage(incident.lead->finding.cause) ? outages : faults;
-            list += writeStoryEntries(i + 1, incident);
+        if (incident.severity == Severity::Info) {
+            continue;
+        }
+        if (isOutage(incident.lead->finding.cause)) {
+            outageIncidents.emplace(incident.lead->time.from, writeStoryEntries(i + 1, incident));
+        } else {
+            faults += writeStoryEntries(i + 1, incident);
         }
     }
     Markup story;
     if (m_summary.observed.empty()) {
         story = element("p", text(phrase("The cluster was not observed in this time range.")));
-    } else if (outages.empty() && faults.empty()) {
+    } else if (outageIncidents.empty() && faults.empty()) {
         story = element(
             "p", text(phrase("No warning or critical finding was active in the observed time.")));
     }
-    outages += writeLeaderlessPeriods();
+    const Markup outages = writeOutages(std::move(outageIncidents));
     story += writeSection(
         phrase("Outages"), outages,
         note(phrase(

@@ -148,18 +148,19 @@ TEST_F(IncidentReport, BeginsWithOutagesThenLeaderChangesThenCauses) {
                    "new tags"});
 }
 
-TEST_F(IncidentReport, ListsEachPeriodWithoutALeaderOnce) {
+TEST_F(IncidentReport, ListsThePeriodsOfTheLeaderLaneAmongTheOutages) {
     diagnosis::Finding& outage = addResolved(between(30min, 40min));
     outage.cause = test::findCause("no-quorum");
     outage.subject = "dc1";
-    summary.leaders = {{"dc1", {{between(30min + 5s, 40min), "", /*isOutage=*/true}}},
+    outage.text = base::verbatim("No quorum");
+    summary.leaders = {{"dc1", {{between(30min - 20s, 40min), "", /*isOutage=*/true}}},
                        {"dc2", {{between(31min, 31min + 13s), "", /*isOutage=*/true}}},
                        {"dc3", {{between(32min, 32min + 43s)}}},
                        {"dc4", {{between(33min, 33min + 29s)}}}};
     render();
     expectInOrder(
         {"Outages", "No leader in dc2", "about 10 s", "Leader unknown in dc3", "about 40 s"});
-    EXPECT_FALSE(has("No leader in dc1"));
+    expectInOrder({"Outages", "No leader in dc1", "No quorum", "No leader in dc2"});
     EXPECT_FALSE(has("No leader in dc3"));
     EXPECT_FALSE(has("in dc4"));
 }
