@@ -53,11 +53,28 @@ bool isRecentJoin(const EvaluationInputs& inputs, const RowUpdate& update) {
                *before->joinedAt() + estimateAntiEntropyTime(inputs.matrix.members().size());
 }
 
+/// Returns true if no observer has changed its entry for the member since its first member list.
+bool hasOnlyInitialEntries(const ViewMatrix& matrix, std::size_t row) {
+    for (std::size_t observer = 0; observer < matrix.observers().size(); ++observer) {
+        if (matrix.isResponding(observer) && !matrix.cell(row, observer).isStartTimeEstimated) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /// Returns true for a dispute whose conflict already existed when the observation of the member
 /// began. A conflict becomes a dispute only after a delay, so the verdict itself changes later.
-bool isPreexistingDispute(const RowUpdate& update) {
+bool isPreexistingDispute(const EvaluationInputs& inputs, const RowUpdate& update) {
     const TrackingState& tracking = update.tracking;
-    if (!update.evaluation.nodeVerdict.disputed || !update.before || !tracking.conflictSince) {
+    if (!update.evaluation.nodeVerdict.disputed || !tracking.conflictSince) {
+        return false;
+    }
+    // The first poll round misses the nodes that the seed has reaped.
+    if (inputs.isAwaitingFirstContacts && hasOnlyInitialEntries(inputs.matrix, update.row)) {
+        return true;
+    }
+    if (!update.before) {
         return false;
     }
     const bool beganWithJoin = update.before->joinedAt() == tracking.observedSince;
@@ -77,7 +94,8 @@ bool isFoundRunning(const EvaluationInputs& inputs, const RowUpdate& update) {
 }
 
 bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update) {
-    if (inputs.isAfterGap || isPreexistingDispute(update) || isFoundRunning(inputs, update)) {
+    if (inputs.isAfterGap || isPreexistingDispute(inputs, update) ||
+        isFoundRunning(inputs, update)) {
         return true;
     }
     const bool arrives =

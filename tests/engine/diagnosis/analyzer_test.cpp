@@ -1179,6 +1179,20 @@ TEST(Analyzer, DisputeHasAnExactOnsetOnlyIfTheViewsAgreedBefore) {
     }
 }
 
+TEST(Analyzer, DisputeInTheFirstListsOfLateObserversHasUnknownOnset) {
+    AnalyzerFixture scenario;
+    scenario.feed(UdpProbingChanged{true});
+    scenario.pollRound(memberNames("a", 4)).status();
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(1s).feedView(ViewBuilder("b-01").alive("b-01").alive("b-02").dead("a-01"));
+        scenario.feedView(ViewBuilder("b-02").alive("b-01").alive("b-02").dead("a-01"));
+        scenario.pollRound(memberNames("a", 4)).status();
+    }
+    const MemberStatus& node = *scenario.status().find("b-01");
+    ASSERT_TRUE(node.nodeVerdict().disputed) << scenario.dump();
+    EXPECT_TRUE(node.isStartTimeEstimated());
+}
+
 TEST(Analyzer, ChangeDuringConnectionLossHasUnknownOnset) {
     AnalyzerFixture scenario;
     const auto all = memberNames("a", 4);
