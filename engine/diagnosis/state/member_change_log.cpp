@@ -35,6 +35,11 @@ void MemberChangeLog::addJoin(base::Instant at, const MemberStatus& now) {
     if (now.verdict() == Verdict::Left || now.verdict() == Verdict::Unknown || isOnlyRegistered) {
         return;
     }
+    if (now.verdict() == Verdict::Dead) {
+        // The node has joined at an unknown time, and a join would be its last change.
+        addVerdictChange(Verdict::Unknown, now);
+        return;
+    }
     if (m_changes.empty() || m_changes.back().kind != Change::Kind::Joined) {
         add(Change::Kind::Joined, Severity::Info, at, {}, {});
     }
