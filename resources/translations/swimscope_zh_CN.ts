@@ -9536,10 +9536,6 @@
             <translation>被 {0} 怀疑</translation>
         </message>
         <message>
-            <source>removed after it failed</source>
-            <translation>在故障后被移除</translation>
-        </message>
-        <message>
             <source>left the cluster</source>
             <translation>已离开集群</translation>
         </message>
@@ -10170,6 +10166,14 @@
         <message>
             <source>a node outside this cluster responds there</source>
             <translation>该地址由本集群之外的节点响应</translation>
+        </message>
+        <message>
+            <source>marked as left after it failed</source>
+            <translation>在故障后被标记为已离开</translation>
+        </message>
+        <message>
+            <source>First rule out a partition, because those servers may still have a leader.</source>
+            <translation>请先排除网络分区，因为这些服务器可能仍有 leader。</translation>
         </message>
     </context>
     <context>
@@ -13200,16 +13204,16 @@ Samples: %4 (latest %5 ago)</source>
             <translation>%1前被移除。</translation>
         </message>
         <message>
-            <source>The node failed, and force-leave or autopilot then marked it as left.</source>
-            <translation>该节点发生故障，随后被 force-leave 或 autopilot 标记为已离开。</translation>
-        </message>
-        <message>
             <source>No packet in the capture reports a state for this node.</source>
             <translation>抓包中没有数据包报告此节点的状态。</translation>
         </message>
         <message>
             <source>The newest state in the capture is &lt;b&gt;%1&lt;/b&gt;, first seen at %2.</source>
             <translation>抓包中的最新状态为&lt;b&gt;%1&lt;/b&gt;，首次出现于 %2。</translation>
+        </message>
+        <message>
+            <source>The node failed and was then marked as left, usually by force-leave or autopilot.</source>
+            <translation>该节点发生故障，随后被标记为已离开，通常由 force-leave 或 autopilot 执行。</translation>
         </message>
     </context>
     <context>

@@ -124,7 +124,8 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),
-                now.wasRemoved() ? phrase("removed after it failed") : phrase("left the cluster"));
+                now.wasRemoved() ? phrase("marked as left after it failed")
+                                 : phrase("left the cluster"));
             break;
     }
     if (now.isStartTimeEstimated()) {

@@ -51,6 +51,17 @@ bool isRecoveringSite(const RuleContext& context, const Site& site) {
     });
 }
 
+/// Returns true if the silent servers that may still be running are a majority, so that this host
+/// may be on the minority side of a partition.
+bool mayHaveQuorumElsewhere(const ClusterSnapshot& snapshot, const Site& site,
+                            const std::vector<std::string>& silent) {
+    const auto mayBeRunning = [&snapshot](const std::string& name) {
+        const diagnosis::Reachability* reach = snapshot.reachability().find(name);
+        return !reach || !reach->isConnectionRefused();
+    };
+    return 2 * static_cast<std::size_t>(std::ranges::count_if(silent, mayBeRunning)) > site.size();
+}
+
 Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
                              const std::vector<std::string>& silent) {
     Phrase renamed;
@@ -70,7 +81,15 @@ Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
         "Check {0}, and restart a stopped server with its address and data directory. Only if "
         "servers are lost permanently, follow {1}'s outage recovery with peers.json.",
         formatList(stopped, kMaxRaftPeers), site.traits().name);
-    return renamed.empty() ? restart : phrase("{0} {1}", renamed, restart);
+    if (!renamed.empty()) {
+        return phrase("{0} {1}", renamed, restart);
+    }
+    if (mayHaveQuorumElsewhere(snapshot, site, stopped)) {
+        return phrase(
+            "{0} {1}", restart,
+            phrase("First rule out a partition, because those servers may still have a leader."));
+    }
+    return restart;
 }
 
 Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {

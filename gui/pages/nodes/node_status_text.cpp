@@ -109,7 +109,8 @@ QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
     if (record.status.wasRemoved()) {
         return bold(NodeStatusText::tr("Removed %1 ago.").arg(age)) +
                NodeStatusText::tr(
-                   "The node failed, and force-leave or autopilot then marked it as left.");
+                   "The node failed and was then marked as left, usually by force-leave or "
+                   "autopilot.");
     }
     return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
            NodeStatusText::tr("The node left gracefully.");

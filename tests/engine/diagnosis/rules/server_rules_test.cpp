@@ -103,6 +103,25 @@ std::vector<std::string> takeServerChanges(test::AnalyzerFixture& scenario, Chan
     return texts;
 }
 
+// Seen with Consul: on the minority side of a partition, the advice led to peers.json.
+TEST(ServerRules, QuorumAdviceMentionsPartitionUnlessTheServersHaveExited) {
+    for (const auto error : {poller::FetchError::TimedOut, poller::FetchError::Refused}) {
+        test::AnalyzerFixture scenario;
+        ConsulPool pool = makeConsulServers(3);
+        pollConsul(scenario, {pool});
+        for (const std::string name : {"s2", "s3"}) {
+            pool.depart(name, pool.failed);
+            pool.errors[name] = error;
+        }
+        pollConsul(scenario, {pool});
+        const Finding* finding = scenario.find(findCause("no-quorum"));
+        ASSERT_TRUE(finding) << scenario.dump();
+        EXPECT_EQ(finding->advice.english().find("rule out a partition") != std::string::npos,
+                  error == poller::FetchError::TimedOut)
+            << finding->advice.english();
+    }
+}
+
 /// Returns a pool in which autopilot has removed s3, and s2 has failed afterward.
 ConsulPool loseQuorumAfterRemoval(test::AnalyzerFixture& scenario) {
     ConsulPool pool = makeConsulServers(3);
@@ -161,7 +180,7 @@ TEST(ServerRules, RemovedServerThatWasCutOffHasNotRestarted) {
     test::AnalyzerFixture scenario;
     loseQuorumAfterRemoval(scenario);
     EXPECT_EQ(takeServerChanges(scenario, Change::Kind::Left),
-              std::vector<std::string>{"s3: removed after it failed"});
+              std::vector<std::string>{"s3: marked as left after it failed"});
     pollConsul(scenario, {makeConsulServers(3)});
     EXPECT_TRUE(takeServerChanges(scenario, Change::Kind::Restarted).empty());
 }
