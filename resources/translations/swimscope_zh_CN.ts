@@ -10175,6 +10175,10 @@
             <source>First rule out a partition, because those servers may still have a leader.</source>
             <translation>请先排除网络分区，因为这些服务器可能仍有 leader。</translation>
         </message>
+        <message>
+            <source>filter: {0}</source>
+            <translation>过滤：{0}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

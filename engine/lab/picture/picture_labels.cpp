@@ -207,12 +207,22 @@ PictureLabels::Lines PictureLabels::describeNode(HostId host) const {
     if (m_display.has(DisplayItem::Messages) && lines.empty()) {
         lines.push_back({m_translate(phrase("nothing received"))});
     }
+    if (node.hasMergeVeto) {
+        lines.push_back({m_translate(phrase("filter: {0}", std::string_view("NotifyMerge")))});
+    }
+    if (node.hasAliveVeto) {
+        lines.push_back({m_translate(phrase("filter: {0}", std::string_view("NotifyAlive")))});
+    }
     if (node.unreadPackets > 0) {
         lines.push_back({m_translate(phrase("unread packets: {0}", node.unreadPackets))});
     }
     const bool isUdpBlocked = !m_scene.network.canReach(host, host, sim::Transport::Datagram);
     if (m_display.has(DisplayItem::Links) && isUdpBlocked) {
         lines.push_back({m_translate(phrase("UDP blocked")), swim::State::Dead});
+    }
+    const bool isTcpBlocked = !m_scene.network.canReach(host, host, sim::Transport::Stream);
+    if (m_display.has(DisplayItem::Links) && isTcpBlocked) {
+        lines.push_back({m_translate(phrase("TCP blocked")), swim::State::Dead});
     }
     for (const std::string& text : describeLink(m_scene.network.hostLink(host))) {
         lines.push_back({text, swim::State::Dead});

@@ -45,8 +45,11 @@ bool belongsTo(const Packet& packet, const sim::Fault& fault) {
     if (const auto* send = std::get_if<sim::SendText>(&fault)) {
         return packet.kind == Packet::Kind::Message && packet.from == send->host;
     }
-    return std::holds_alternative<sim::BroadcastText>(fault) && !packet.isTcp &&
-           !packet.data.empty();
+    const auto* broadcast = std::get_if<sim::BroadcastText>(&fault);
+    if (broadcast && sim::KeyValueStore::isOversized(base::asText(broadcast->bytes))) {
+        return packet.isTcp && packet.from == broadcast->host;
+    }
+    return broadcast && !packet.isTcp && !packet.data.empty();
 }
 
 }  // namespace
@@ -239,6 +242,8 @@ Node Recorder::captureNode(HostId id) const {
         return node;
     }
     node.health = host.node().timerSnapshot().health;
+    node.hasMergeVeto = host.config().options.vetoMerge != nullptr;
+    node.hasAliveVeto = host.config().options.vetoAlive != nullptr;
     node.unreadPackets = host.countUnreadPackets();
     for (const base::Bytes& key : host.node().security().keyring.keys()) {
         node.keys.push_back(findKeyNumber(key));

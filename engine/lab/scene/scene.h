@@ -119,6 +119,9 @@ struct Node {
     std::uint32_t health = 0;
     /// The number of UDP packets that wait for a slow or suspended process.
     std::size_t unreadPackets = 0;
+    /// True if the node has the callback NotifyMerge or NotifyAlive, respectively.
+    bool hasMergeVeto = false;
+    bool hasAliveVeto = false;
     /// The numbers of the node's keys, primary key first. A number is the same on all nodes.
     std::vector<std::uint32_t> keys;
     /// The member list, including the node itself, by host.

@@ -234,8 +234,21 @@ void HostManager::broadcast(const BroadcastText& message) {
     }
     // An idle node skips its gossip ticks, and would otherwise send at once for a past tick.
     m_runner.runExpiredTimers(host);
-    store->write(base::asText(message.bytes));
+    const KeyValueStore::Record record = store->write(base::asText(message.bytes));
     m_runner.drainOutput(host);
+    if (!KeyValueStore::isOversized(record.pair)) {
+        return;
+    }
+    for (const swim::Member& member : host.node().members()) {
+        const bool isLive =
+            member.state == swim::State::Alive || member.state == swim::State::Suspect;
+        if (isLive && member.name() != host.node().options().name) {
+            sendCommand(
+                message.host,
+                swim::SendReliable{std::string(member.name()), base::toBytes(record.encode())},
+                kInternalCommandId);
+        }
+    }
 }
 
 base::Status HostManager::dropMessage(std::uint64_t serial) {

@@ -6,13 +6,41 @@
 
 namespace swimscope::sim {
 
+namespace {
+
+/// Half of Alertmanager's packet size.
+constexpr std::size_t kMaxGossipedBytes = 700;
+
+/// Returns N if `pair` ends in "(N B)" and N is below 65,536, and otherwise 0.
+std::size_t findPaddedSize(std::string_view pair) {
+    const auto start = pair.rfind('(');
+    std::uint16_t size = 0;
+    if (start != std::string_view::npos && pair.ends_with(" B)")) {
+        std::from_chars(pair.data() + start + 1, pair.data() + pair.size(), size);
+    }
+    return size;
+}
+
+}  // namespace
+
+bool KeyValueStore::isOversized(std::string_view pair) {
+    return findPaddedSize(pair) > kMaxGossipedBytes;
+}
+
 KeyValueStore::Record& KeyValueStore::findRecord(std::string_view pair) {
     return m_records[std::string(pair.substr(0, pair.find('=')))];
 }
 
-void KeyValueStore::write(std::string_view pair) {
+const KeyValueStore::Record& KeyValueStore::write(std::string_view pair) {
     Record& record = findRecord(pair);
-    record = {std::string(pair), record.version + 1, m_transmitLimit};
+    record = {std::string(pair), record.version + 1, isOversized(pair) ? 0 : m_transmitLimit};
+    return record;
+}
+
+std::string KeyValueStore::Record::encode() const {
+    std::string message = pair + "@" + std::to_string(version);
+    message.resize(std::max(message.size(), findPaddedSize(pair)), ' ');
+    return message;
 }
 
 KeyValueStore::Record KeyValueStore::Record::decode(std::string_view message) {
@@ -28,7 +56,7 @@ KeyValueStore::Record KeyValueStore::Record::decode(std::string_view message) {
 
 void KeyValueStore::merge(std::string_view message, std::uint32_t transmissions) {
     Record received = Record::decode(message);
-    received.transmissions = transmissions;
+    received.transmissions = isOversized(received.pair) ? 0 : transmissions;
     if (received.version == 0) {
         return;
     }

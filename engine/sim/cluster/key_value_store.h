@@ -12,6 +12,10 @@ namespace swimscope::sim {
 
 /// The application of the lessons on user data: a replicated map in which the highest version of a
 /// key wins. A message is "KEY=VALUE@VERSION", and the state has one such line per key.
+///
+/// A pair that ends in "(N B)" stands for a value of that size, and its message is padded to N
+/// bytes. Above 700 bytes, it is oversized: the writer sends it to every member over TCP, and no
+/// node gossips it (Alertmanager, cluster/channel.go).
 class KeyValueStore {
 public:
     struct Record {
@@ -21,7 +25,7 @@ public:
         /// The number of times that the node will still send this version.
         std::uint32_t transmissions = 0;
 
-        std::string encode() const { return pair + "@" + std::to_string(version); }
+        std::string encode() const;
         /// A message of another application becomes `pair`, with version 0.
         static Record decode(std::string_view message);
     };
@@ -29,9 +33,11 @@ public:
     /// `transmitLimit` is the number of times that a node sends each new version.
     explicit KeyValueStore(std::uint32_t transmitLimit) : m_transmitLimit(transmitLimit) {}
 
+    static bool isOversized(std::string_view pair);
+
     /// Stores "KEY=VALUE" as the key's next version and queues it, which invalidates the queued
-    /// broadcast of the previous version.
-    void write(std::string_view pair);
+    /// broadcast of the previous version. The caller must send an oversized record.
+    const Record& write(std::string_view pair);
     /// Implements NotifyMsg: stores a newer version and queues it again. Ignores other messages.
     void handleMessage(std::string_view message) { merge(message, m_transmitLimit); }
     /// Implement GetBroadcasts, LocalState and MergeRemoteState. See swim::Delegate.

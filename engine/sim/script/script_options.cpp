@@ -30,6 +30,25 @@ constexpr std::pair<std::string_view, bool swim::Options::*> kSwitchOptions[] = 
     {"buddySystem", &swim::Options::buddySystem},
 };
 
+/// Returns a callback that rejects a peer with the metadata `meta`.
+auto makeAliveVeto(std::string_view meta) {
+    return [meta = std::string(meta)](const swim::PeerInfo& peer) {
+        return base::asText(peer.identity->meta()) == meta ? std::optional(meta) : std::nullopt;
+    };
+}
+
+/// Returns a callback that rejects a member list if any entry has the metadata `meta`.
+auto makeMergeVeto(std::string_view meta) {
+    return [veto = makeAliveVeto(meta)](std::span<const swim::PeerInfo> peers) {
+        for (const swim::PeerInfo& peer : peers) {
+            if (auto reason = veto(peer)) {
+                return reason;
+            }
+        }
+        return std::optional<std::string>();
+    };
+}
+
 }  // namespace
 
 bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader) {
@@ -54,6 +73,14 @@ bool readOptionValue(swim::Options& options, std::string_view name, TokenReader&
             }
             return true;
         }
+    }
+    if (name == "vetoMerge") {
+        options.vetoMerge = makeMergeVeto(reader.readToken(base::phrase("metadata")));
+        return true;
+    }
+    if (name == "vetoAlive") {
+        options.vetoAlive = makeAliveVeto(reader.readToken(base::phrase("metadata")));
+        return true;
     }
     return false;
 }

@@ -8,8 +8,8 @@
 
 namespace swimscope::sim {
 
-/// Sets the duration, number or boolean option called `name` to the next value in `reader`. Returns
-/// false if there is no such option.
+/// Sets the option called `name` to the next value in `reader`. The value of a veto is the metadata
+/// that it rejects. Returns false if there is no such option.
 bool readOptionValue(swim::Options& options, std::string_view name, TokenReader& reader);
 
 /// Parses the output of protocolKeyword(). Errors are stored in `reader`.

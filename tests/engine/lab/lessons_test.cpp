@@ -299,6 +299,18 @@ TEST_P(CourseLesson, PictureKeepsTheLostPacketOfABlockedAction) {
     }
 }
 
+TEST_P(CourseLesson, OnlyTheCaptionedPushPullDeliversTheData) {
+    const std::string name = GetParam().stem().string();
+    if (name != "18-rejecting-peers" && name != "19-alertmanager") {
+        return;
+    }
+    // The last two steps show the push/pull and its result.
+    const Scene& before = lesson.steps[lesson.steps.size() - 2].scene;
+    const Packet& packet = *before.findPacket(before.focus.front());
+    EXPECT_EQ(before.node(packet.to).data.size() + 1, packet.data.size());
+    EXPECT_EQ(lesson.steps.back().scene.node(packet.to).data.size(), packet.data.size());
+}
+
 INSTANTIATE_TEST_SUITE_P(Demos, CourseLesson, testing::ValuesIn(lessonFiles()),
                          [](const auto& file) {
                              std::string name = file.param.stem().string();

@@ -27,5 +27,19 @@ TEST(KeyValueStore, InvalidatesQueuesAgainAndMerges) {
     EXPECT_FALSE(late.hasBroadcasts());
 }
 
+TEST(KeyValueStore, GossipsAndRelaysUpTo700Bytes) {
+    for (const std::size_t size : {700u, 701u}) {
+        const std::string pair = "silence (" + std::to_string(size) + " B)";
+        KeyValueStore origin(2);
+        const std::string message = origin.write(pair).encode();
+        EXPECT_EQ(message.size(), size);
+        EXPECT_EQ(origin.hasBroadcasts(), size == 700);
+        KeyValueStore receiver(2);
+        receiver.handleMessage(message);
+        EXPECT_TRUE(receiver.contains(pair));
+        EXPECT_EQ(receiver.hasBroadcasts(), size == 700);
+    }
+}
+
 }  // namespace
 }  // namespace swimscope::sim
