@@ -261,6 +261,12 @@ private Q_SLOTS:
             m_lab->click("exerciseRetry");
         }
 
+        // Lesson 17 has no exercise, so it is done after its last step.
+        m_lab->window.openContents();
+        m_lab->click("contentsLesson17");
+        m_lab->workspace().player().showExercise();
+        QVERIFY(isShownAsDone(17));
+
         QCOMPARE(m_lab->window.openLesson(m_lab->lessonCount() - 1), QString());
         m_lab->workspace().player().showExercise();
         m_lab->click("lessonNext");
