@@ -21,7 +21,7 @@ set(realtime_suites
   base.TextFile
   capture.PcapFifo capture.PcapPipe
   cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
-  library.Cluster
+  library.Channel library.Cluster
   net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest
   net.TcpStreamTest net.UdpChannelTest
   platform.ChildProcess platform.Descriptor platform.File platform.Network platform.Process

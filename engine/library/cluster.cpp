@@ -13,6 +13,7 @@
 #include "engine/library/inbox.h"
 #include "engine/library/member_conversion.h"
 #include "engine/library/member_thread.h"
+#include "engine/library/pending_messages.h"
 #include "engine/library/veto.h"
 #include "engine/platform/process.h"
 #include "engine/swim/limits.h"
@@ -34,41 +35,43 @@ std::string capitalizeError(std::string text) {
     return text;
 }
 
-ErrorCode toPublicCode(base::ErrorCode code) {
-    switch (code) {
-        case base::ErrorCode::InvalidArgument:
-        case base::ErrorCode::LocalAddress:
-            return ErrorCode::InvalidArgument;
-        case base::ErrorCode::TooLarge:
-            return ErrorCode::TooLarge;
-        case base::ErrorCode::AddressInUse:
-            return ErrorCode::AddressInUse;
-        case base::ErrorCode::UnknownNode:
-            return ErrorCode::UnknownMember;
-        case base::ErrorCode::NodeGone:
-            return ErrorCode::MemberGone;
-        case base::ErrorCode::HasLeft:
-            return ErrorCode::HasLeft;
-        case base::ErrorCode::QueueFull:
-            return ErrorCode::QueueFull;
-        case base::ErrorCode::Timeout:
-            return ErrorCode::Timeout;
-        case base::ErrorCode::Unreachable:
-            return ErrorCode::Unreachable;
-        case base::ErrorCode::Rejected:
-            return ErrorCode::Rejected;
-        case base::ErrorCode::DelegateVersion:
-            return ErrorCode::IncompatibleVersion;
-        case base::ErrorCode::Other:
-            break;
+/// Returns the endpoint of "IP:PORT".
+base::Result<base::Endpoint> parseDestination(std::string_view address) {
+    const auto to = base::parseIpPort(address, /*defaults=*/{});
+    if (!to || to->ip.empty() || to->port == 0) {
+        return base::Error{base::verbatim("Invalid address: expected IP:PORT"),
+                           base::ErrorCode::InvalidArgument};
     }
-    return ErrorCode::System;
+    return *to;
 }
 
-OperationResult toOperationResult(const swim::CommandResult& result) {
-    return {result.ok, base::printable(result.text.text()),
-            result.elapsed.value_or(std::chrono::nanoseconds{}),
-            result.ok ? ErrorCode::None : toPublicCode(result.cause.code)};
+/// Returns a callback for `count` results, which passes the first failure or else a success to
+/// `done` after the last one.
+library::CompletionCallback combineResults(std::size_t count, library::CompletionCallback done) {
+    struct Progress {
+        std::size_t remaining;
+        swim::CommandResult combined;
+        library::CompletionCallback done;
+    };
+    const std::string text =
+        "Sent to " + std::to_string(count) + " of " + std::to_string(count) + " peers (TCP)";
+    const auto progress = std::make_shared<Progress>(
+        Progress{count, library::makeSuccess(base::verbatim(text)), std::move(done)});
+    return [progress](const swim::CommandResult& result) {
+        if (progress->combined.ok && !result.ok) {
+            progress->combined = result;
+        }
+        --progress->remaining;
+        if (progress->remaining == 0) {
+            progress->done(progress->combined);
+        }
+    };
+}
+
+/// Limits the timeout, because an extreme one would overflow the deadline.
+library::Deadline makeDeadline(std::chrono::nanoseconds timeout) {
+    return std::chrono::steady_clock::now() +
+           std::clamp(timeout, base::Duration{}, swim::kMaxCommandTimeout);
 }
 
 }  // namespace
@@ -78,15 +81,41 @@ struct Cluster::Impl {
         library::throwIfInVeto();
         return *member;
     }
+    /// Queues the result for the dispatching thread. Thread-safe.
+    void report(const Callback& callback, OperationResult result) {
+        if (callback) {
+            inbox.put([callback, result = std::move(result)] { callback(result); });
+        } else if (!result.ok && handlers.onNotice) {
+            inbox.put(library::Notice{NoticeLevel::Warning, std::move(result.text)});
+        }
+    }
     /// Wraps a callback so that the result is passed from the background thread to the dispatching
     /// thread.
     library::CompletionCallback wrapCallback(Callback callback) {
         return [this, callback = std::move(callback)](const swim::CommandResult& result) {
-            if (callback) {
-                inbox.put(
-                    [callback, converted = toOperationResult(result)] { callback(converted); });
+            if (callback || !result.ok) {
+                report(callback, library::toOperationResult(result));
             }
         };
+    }
+    /// Like wrapCallback(), for a send or a broadcast, which is pending until it has a result.
+    library::CompletionCallback trackMessage(Callback callback) {
+        library::throwIfInVeto();
+        return [this, ticket = pending.add(),
+                callback = std::move(callback)](const swim::CommandResult& result) {
+            if (!callback && result.ok) {
+                // Formatting a result costs as much as a tenth of a UDP message.
+                pending.complete(ticket, {.ok = true, .text = {}});
+            } else {
+                completeMessage(ticket, callback, library::toOperationResult(result));
+            }
+        };
+    }
+    void completeMessage(library::PendingMessages::Ticket ticket, const Callback& callback,
+                         const OperationResult& result) {
+        // In this order, a dispatch() after flush() invokes the callbacks of all flushed messages.
+        report(callback, result);
+        pending.complete(ticket, result);
     }
     void handle(const library::MemberChange& change) {
         using Kind = library::MemberChange::Kind;
@@ -123,16 +152,31 @@ struct Cluster::Impl {
             handlers.onNotice(notice.level, base::printable(notice.text));
         }
     }
+    void handle(const library::JoinStatus& status) const {
+        handlers.onJoinState(status.state, status.result);
+    }
     void handle(const library::Inbox::Work& work) const { work(); }
 
     const int process = platform::processId();
     /// Only the handlers of this copy are used.
     Config handlers;
     library::Inbox inbox;
+    library::PendingMessages pending;
     std::unique_ptr<library::MemberThread> member;
     std::atomic<bool> stopped = false;
     static_assert(std::atomic<bool>::is_always_lock_free);
 };
+
+std::string Member::address() const {
+    const bool isV6 = ip.find(':') != std::string::npos;
+    return (isV6 ? "[" + ip + "]" : ip) + ":" + std::to_string(port);
+}
+
+void Timer::cancel() const {
+    if (m_isCanceled) {
+        *m_isCanceled = true;
+    }
+}
 
 Cluster::Cluster(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 
@@ -144,15 +188,6 @@ Cluster::~Cluster() {
     }
 }
 
-std::unique_ptr<Cluster> Cluster::create(Config config, std::string& error) {
-    Error failure;
-    auto cluster = create(std::move(config), failure);
-    if (!cluster) {
-        error = std::move(failure.text);
-    }
-    return cluster;
-}
-
 std::unique_ptr<Cluster> Cluster::create(Config config, Error& error) {
     auto impl = std::make_unique<Impl>();
     if (!impl->inbox.isValid()) {
@@ -161,7 +196,7 @@ std::unique_ptr<Cluster> Cluster::create(Config config, Error& error) {
     }
     auto member = library::MemberThread::start(config, impl->inbox);
     if (!member) {
-        error = {toPublicCode(member.failure().code), capitalizeError(member.error())};
+        error = {library::toPublicCode(member.failure().code), capitalizeError(member.error())};
         return nullptr;
     }
     impl->member = *std::move(member);
@@ -185,6 +220,23 @@ std::vector<Member> Cluster::members() const {
     return members;
 }
 
+std::size_t Cluster::memberCount() const {
+    return m_impl->node().liveCount();
+}
+
+std::optional<Member> Cluster::findMember(std::string_view name) const {
+    const std::optional<swim::Member> member = m_impl->node().findLiveMember(name);
+    if (!member) {
+        return std::nullopt;
+    }
+    return library::toMember(*member->identity, member->state);
+}
+
+Member Cluster::localMember() const {
+    const swim::Member member = m_impl->node().localMember();
+    return library::toMember(*member.identity, member.state);
+}
+
 unsigned Cluster::healthScore() const {
     return m_impl->node().healthScore();
 }
@@ -197,8 +249,17 @@ std::size_t Cluster::broadcastLimit() const {
     return m_impl->node().broadcastLimit();
 }
 
+JoinState Cluster::joinState() const {
+    return m_impl->node().waitForJoin(makeDeadline({})).state;
+}
+
+OperationResult Cluster::waitForJoin(std::chrono::nanoseconds timeout) const {
+    return m_impl->node().waitForJoin(makeDeadline(timeout)).result;
+}
+
 void Cluster::join(std::vector<std::string> seeds, Callback callback) {
-    m_impl->node().join(std::move(seeds), m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().join(std::move(seeds),
+                        std::bind_front(&Impl::report, m_impl.get(), std::move(callback)));
 }
 
 void Cluster::broadcast(std::string_view bytes, Callback callback) {
@@ -207,11 +268,11 @@ void Cluster::broadcast(std::string_view bytes, Callback callback) {
 
 void Cluster::broadcastNamed(std::string_view name, std::string_view bytes, Callback callback) {
     m_impl->node().broadcast(std::string(name), base::toBytes(bytes),
-                             m_impl->wrapCallback(std::move(callback)));
+                             m_impl->trackMessage(std::move(callback)));
 }
 
 void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->node().send({{std::string(member), m_impl->wrapCallback(std::move(callback))}},
+    m_impl->node().send({{std::string(member), m_impl->trackMessage(std::move(callback))}},
                         base::asBytes(bytes));
 }
 
@@ -227,31 +288,73 @@ void Cluster::sendToMembers(const std::vector<std::string>& members, std::string
                 (*shared)(member, result);
             };
         }
-        recipients.push_back({member, m_impl->wrapCallback(std::move(forMember))});
+        recipients.push_back({member, m_impl->trackMessage(std::move(forMember))});
     }
     m_impl->node().send(std::move(recipients), base::asBytes(bytes));
 }
 
+void Cluster::sendToPeers(std::string_view bytes, Callback callback) {
+    library::MemberThread& node = m_impl->node();
+    std::vector<swim::Member> peers = node.liveMembers();
+    std::erase_if(peers, [&node](const swim::Member& peer) { return peer.name() == node.name(); });
+    if (peers.empty()) {
+        m_impl->completeMessage(
+            m_impl->pending.add(), callback,
+            {.text = "Cannot send: no other member is alive", .code = ErrorCode::NoPeers});
+        return;
+    }
+    const library::CompletionCallback done =
+        combineResults(peers.size(), m_impl->trackMessage(std::move(callback)));
+    std::vector<library::MemberThread::Recipient> recipients;
+    recipients.reserve(peers.size());
+    for (const swim::Member& peer : peers) {
+        recipients.push_back({std::string(peer.name()), done});
+    }
+    node.send(std::move(recipients), base::asBytes(bytes));
+}
+
+void Cluster::sendReliableToAddress(std::string_view address, std::string_view bytes,
+                                    Callback callback) {
+    library::CompletionCallback done = m_impl->trackMessage(std::move(callback));
+    if (const auto to = parseDestination(address)) {
+        m_impl->node().send({{to->toString(), std::move(done), *to}}, base::asBytes(bytes));
+    } else {
+        done(library::makeFailure(to.failure()));
+    }
+}
+
 void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
     m_impl->node().postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
-                               m_impl->wrapCallback(std::move(callback)));
+                               m_impl->trackMessage(std::move(callback)));
 }
 
 void Cluster::sendToAddress(std::string_view address, std::string_view bytes, Callback callback) {
-    library::MemberThread& node = m_impl->node();
-    library::CompletionCallback done = m_impl->wrapCallback(std::move(callback));
-    const auto to = base::parseIpPort(address, /*defaults=*/{});
-    if (!to || to->ip.empty() || to->port == 0) {
-        done(library::makeFailure(base::ErrorCode::InvalidArgument,
-                                  "Invalid address: expected IP:PORT"));
-        return;
+    library::CompletionCallback done = m_impl->trackMessage(std::move(callback));
+    if (const auto to = parseDestination(address)) {
+        m_impl->node().postCommand(swim::SendToAddress{*to, base::toBytes(bytes)}, std::move(done));
+    } else {
+        done(library::makeFailure(to.failure()));
     }
-    node.postCommand(swim::SendToAddress{*to, base::toBytes(bytes)}, std::move(done));
+}
+
+OperationResult Cluster::flush(std::chrono::nanoseconds timeout) {
+    library::throwIfInVeto();
+    return m_impl->pending.flush(makeDeadline(timeout));
 }
 
 void Cluster::ping(std::string_view member, Callback callback) {
     m_impl->node().postCommand(swim::SendPing{std::string(member)},
                                m_impl->wrapCallback(std::move(callback)));
+}
+
+void Cluster::pingAddress(std::string_view address, Callback callback) {
+    library::MemberThread& node = m_impl->node();
+    library::CompletionCallback done = m_impl->wrapCallback(std::move(callback));
+    if (const auto to = parseDestination(address)) {
+        node.postCommand(swim::SendPing{/*node=*/{}, *to}, std::move(done));
+    } else {
+        done(library::makeFailure(to.failure()));
+    }
 }
 
 void Cluster::setMeta(std::string_view meta, Callback callback) {
@@ -286,10 +389,16 @@ void Cluster::setGossipVerify(bool incoming, bool outgoing, Callback callback) {
                                m_impl->wrapCallback(std::move(callback)));
 }
 
-bool Cluster::leave(std::chrono::nanoseconds timeout) {
-    // An extreme timeout would overflow the deadline.
-    timeout = std::clamp(timeout, base::Duration{}, swim::kMaxCommandTimeout);
-    return m_impl->node().leave().wait_for(timeout) == std::future_status::ready;
+OperationResult Cluster::leave(std::chrono::nanoseconds timeout) {
+    const library::Deadline deadline = makeDeadline(timeout);
+    const bool hasLeft = m_impl->node().leave().wait_until(deadline) == std::future_status::ready;
+    if (OperationResult flushed = m_impl->pending.flush(deadline); !flushed.ok) {
+        return flushed;
+    }
+    if (!hasLeft) {
+        return {.text = "The leave message is still being gossiped", .code = ErrorCode::Timeout};
+    }
+    return {.ok = true, .text = "Left the cluster"};
 }
 
 void Cluster::run() {
@@ -323,10 +432,12 @@ int Cluster::fd() const {
     return m_impl->inbox.fd();
 }
 
-void Cluster::every(std::chrono::nanoseconds interval, std::function<void()> work) {
+Timer Cluster::every(std::chrono::nanoseconds interval, std::function<void()> work) {
+    const auto isCanceled = std::make_shared<std::atomic<bool>>(false);
     if (work) {
-        m_impl->node().runPeriodically(interval, std::move(work));
+        m_impl->node().runPeriodically({interval, std::move(work), isCanceled});
     }
+    return Timer(isCanceled);
 }
 
 }  // namespace swimscope

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -8,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// Public API of the Swimscope library: gossip cluster membership compatible with HashiCorp
@@ -32,8 +34,10 @@ struct VersionRange {
 /// Snapshot of one entry in the local member list.
 struct Member {
     std::string name;
-    /// Advertised address, such as "10.0.0.1:7946" or "[fd00::1]:7946".
-    std::string address;
+    /// Advertised IP address, such as "10.0.0.1" or "fd00::1".
+    std::string ip;
+    /// Advertised port for UDP and TCP.
+    std::uint16_t port = 0;
     /// Application metadata published by the member: up to 512 arbitrary bytes.
     std::string meta;
     MemberState state = MemberState::Alive;
@@ -41,13 +45,16 @@ struct Member {
     VersionRange protocol;
     /// Versions of the application's protocol (DMin, DMax and DCur). See Config::delegateVersion.
     VersionRange delegate;
+
+    /// Returns `ip` and `port` as one text, such as "10.0.0.1:7946" or "[fd00::1]:7946".
+    std::string address() const;
 };
 
 /// A user message from another member. memberlist does not transmit the sender's name, so an
 /// application that needs it must include it in the payload.
 struct Message {
-    /// Source address as "IP:PORT". For TCP the port is ephemeral and differs from that of
-    /// Member::address.
+    /// Source address as "IP:PORT". For TCP the port is ephemeral and differs from
+    /// Member::port.
     std::string from;
     std::string bytes;
     /// True if the message arrived over TCP, false if it arrived by gossip or in a UDP packet.
@@ -82,6 +89,10 @@ enum class ErrorCode : std::uint8_t {
     IncompatibleVersion,
     /// Any other error of the operating system, such as a lack of permission or file descriptors.
     System,
+    /// No other member is alive, and no seed other than the local node has failed.
+    NoPeers,
+    /// The cluster lists the local node's name at another address. See JoinState::NameTaken.
+    NameTaken,
 };
 
 /// Failure of Cluster::create().
@@ -91,7 +102,7 @@ struct Error {
     std::string text;
 };
 
-/// Result of an asynchronous Cluster operation.
+/// Result of a Cluster operation.
 struct OperationResult {
     bool ok = false;
     /// English description of the success or failure, safe to log. Control characters from peers
@@ -102,6 +113,25 @@ struct OperationResult {
     std::chrono::nanoseconds elapsed{};
     /// ErrorCode::None exactly if `ok` is true.
     ErrorCode code = ErrorCode::None;
+};
+
+/// Whether the local node is part of a cluster.
+enum class JoinState : std::uint8_t {
+    /// The first attempt to join Config::seeds is in progress, or Cluster::join() has been called
+    /// while no peer is alive.
+    Joining,
+    /// At least one peer is alive or suspect. The protocol does not confirm a join, so a peer's
+    /// veto can still keep the local node out of that peer's member list.
+    Joined,
+    /// No peer is alive: there are no seeds, each seed has failed at least once, or all peers have
+    /// gone. This is normal for the first node of a cluster. The retries of Config::seeds continue.
+    Alone,
+    /// The cluster lists the local node's name at another address, and so ignores the local node.
+    /// After a restart at a new address, the node joins by itself once its peers have reaped the
+    /// old entry, typically in one to two minutes. If the other node is running, use another name.
+    NameTaken,
+    /// Cluster::leave() has been called.
+    Left,
 };
 
 /// Severity of a notice, as in memberlist's log.
@@ -162,7 +192,13 @@ struct Config {
     /// Members to join through: "HOST:PORT", or "HOST" to use the local bind port. All seeds are
     /// dialed in parallel. They are retried every 1 to 8 seconds until one other than the local
     /// node has responded, and again whenever no peer is alive, so seeds may start after this node.
+    /// See Cluster::waitForJoin().
     std::vector<std::string> seeds;
+    /// Time after which the seeds are joined again although peers are alive, 1 second to 365 days.
+    /// This reunites the groups of a partition that has outlasted the reaping of dead members.
+    /// 0 disables it, and is the default because a seed's address can pass to another cluster. The
+    /// two clusters would then merge, unless their keys or labels differ.
+    std::chrono::milliseconds rejoinInterval{};
     /// Initial metadata of the local node: at most 512 arbitrary bytes.
     std::string meta;
     /// Initial application state, which the first join already carries. See Cluster::setState().
@@ -181,12 +217,21 @@ struct Config {
     /// Size to which gossip fills a UDP packet, 256 to 65,507 bytes. It determines
     /// Cluster::broadcastLimit() and does not limit received packets.
     std::size_t udpBufferSize = 1400;
+    /// If false, outgoing traffic is not compressed. Compressed input is always accepted.
+    bool enableCompression = true;
+    /// If true, a probe whose UDP ping has timed out is not repeated over TCP.
+    bool disableTcpPings = false;
     Timing timing = Timing::Lan;
     /// Version of the application protocol on top of memberlist (DelegateProtocolVersion). A join
     /// is rejected if any member does not support this version. Serf, Consul and Nomad agents
     /// accept 4. Standalone Serf agents use 5 and accept both. Note that all these agents list this
     /// node as failed after it leaves, because it does not send Serf's leave intent message.
     std::uint8_t delegateVersion = 0;
+    /// Range of application protocol versions that the local node supports (DelegateProtocolMin and
+    /// DelegateProtocolMax). It must include `delegateVersion`. A join is rejected if any member
+    /// uses a version outside it.
+    std::uint8_t delegateVersionMin = 0;
+    std::uint8_t delegateVersionMax = 255;
 
     // Overrides of the `timing` preset, with memberlist's names.
 
@@ -220,6 +265,10 @@ struct Config {
     // Event handlers. They run in event order inside Cluster::run() or dispatch(), on the calling
     // thread. A handler may call any Cluster method and may block.
 
+    /// Called with the first JoinState and after each change. `result` is what
+    /// Cluster::waitForJoin() returns in that state. JoinState::Joined follows the calls of onJoin
+    /// and onRemoteState for the seed's response.
+    std::function<void(JoinState state, const OperationResult& result)> onJoinState;
     /// Called when a member joins, or rejoins after it died or left. The first call is for the
     /// local node.
     std::function<void(const Member&)> onJoin;
@@ -239,8 +288,9 @@ struct Config {
     /// node. The member list keeps `existing`.
     std::function<void(const Member& existing, const std::string& otherAddress)> onConflict;
     /// Called with an English line for the log, such as a failed probe, a suspicion, a refutation,
-    /// an unreachable seed or a key mismatch. Rejected input, conflicts and blocked UDP are each
-    /// reported at most once per ten seconds. The text is safe to log, like OperationResult::text.
+    /// an unreachable seed, a key mismatch, or the failure of a call that has no callback. Rejected
+    /// input, conflicts and blocked UDP are each reported at most once per ten seconds. The text is
+    /// safe to log, like OperationResult::text. Without this handler, the library logs nothing.
     std::function<void(NoticeLevel, const std::string&)> onNotice;
 
     /// Checks the peer's member list in a join, whichever side started it. A rejection discards the
@@ -252,6 +302,23 @@ struct Config {
     /// A veto runs on the background thread, possibly before Cluster::create() returns. It must not
     /// block or call Cluster. An exception rejects the peer, with what() as the reason.
     std::function<Rejection(const Member& peer)> vetoAlive;
+};
+
+/// Handle of the periodic work of Cluster::every(). Destroying it does not cancel the work. Copies
+/// refer to the same work, may be used from any thread, and may outlive the Cluster.
+class Timer {
+public:
+    /// Creates a handle without work.
+    Timer() = default;
+    /// Prevents further calls of the work. Does not wait for a call that another thread has begun.
+    void cancel() const;
+
+private:
+    friend class Cluster;
+    explicit Timer(std::shared_ptr<std::atomic<bool>> isCanceled)
+        : m_isCanceled(std::move(isCanceled)) {}
+
+    std::shared_ptr<std::atomic<bool>> m_isCanceled;
 };
 
 /// A member of a memberlist cluster. Interoperates with C++ and Go peers.
@@ -273,6 +340,10 @@ struct Config {
 /// reported to onNotice. If membership changes accumulate, only the latest change of each member is
 /// delivered.
 ///
+/// A method with a callback returns at once. A failure goes to the callback, or else to
+/// Config::onNotice. flush() and leave() also return the failures of sends and broadcasts, and need
+/// no call of run() or dispatch().
+///
 /// All methods may be called from any thread and from handlers, with two exceptions: the object
 /// must not be destroyed while one of its methods is running, and only one thread at a time may be
 /// in run() or dispatch(). Methods do not throw, but exceptions from handlers propagate out of
@@ -290,10 +361,8 @@ public:
 
     /// Binds the sockets, starts the background thread and begins joining Config::seeds. Returns
     /// null and sets `error` if the configuration is invalid, the address is in use or file
-    /// descriptors are exhausted.
+    /// descriptors are exhausted. The node has no peers yet; see waitForJoin().
     static std::unique_ptr<Cluster> create(Config config, Error& error);
-    /// Like the function above, for a caller that needs only Error::text.
-    static std::unique_ptr<Cluster> create(Config config, std::string& error);
     /// Shuts down without leaving, so peers will mark this node as dead. Call leave() first for a
     /// graceful exit. Unsent messages are discarded, and pending callbacks are not invoked.
     ~Cluster();
@@ -303,6 +372,12 @@ public:
     std::string address() const;
     /// Returns the alive and suspect members, including the local node, sorted by name.
     std::vector<Member> members() const;
+    /// Returns the size of members() without copying the list or waiting for the background thread.
+    std::size_t memberCount() const;
+    /// Returns the entry of members() with this name, or nullopt.
+    std::optional<Member> findMember(std::string_view name) const;
+    /// Returns the local node's own entry, also after leave().
+    Member localMember() const;
     /// Returns the Lifeguard health score of the local node. 0 is healthy.
     unsigned healthScore() const;
     Metrics metrics() const;
@@ -310,13 +385,24 @@ public:
     /// of framing, the label and encryption. It is 1,395 by default.
     std::size_t broadcastLimit() const;
 
-    /// Makes one attempt to join through all `seeds` in parallel. Succeeds as soon as one responds.
-    /// If all fail, the code is that of the seed that got furthest.
-    /// A name conflict is reported to onNotice. Config::seeds are joined automatically and need no
-    /// call.
+    JoinState joinState() const;
+    /// Blocks while the state is JoinState::Joining, for at most `timeout`. Succeeds if the state
+    /// is then JoinState::Joined, and members() then has the seed's member list. Otherwise the code
+    /// is:
+    /// - Timeout, if the node is still joining. A silent seed fails after Config::tcpTimeout.
+    /// - That of the seed that got furthest, or NoPeers, if the node is alone.
+    /// - NameTaken or HasLeft.
+    ///
+    /// Needs no thread in run(), and calls no handler. The seed's application state reaches
+    /// Config::onRemoteState in the next call of run() or dispatch().
+    OperationResult waitForJoin(std::chrono::nanoseconds timeout = std::chrono::seconds(30)) const;
+    /// Makes one attempt to join through all `seeds` in parallel. Succeeds as soon as one responds,
+    /// unless the local node's name is taken. If all fail, the code is that of the seed that got
+    /// furthest. Config::seeds are joined automatically and need no call.
     void join(std::vector<std::string> seeds, Callback callback = {});
+
     /// Gossips `bytes` to a few random members. Receivers do not relay them unless their
-    /// application does, as in the key_value example. The limit is broadcastLimit().
+    /// application does; use Channel to reach every member. The limit is broadcastLimit().
     /// Completes after memberlist's retransmit limit is reached, typically in
     /// about a second. Broadcasts are queued while there are no peers. Beyond 100,000 broadcasts or
     /// 64 MiB, the most transmitted ones fail.
@@ -342,12 +428,27 @@ public:
     /// the 64 MiB. Invokes `callback` once per element of `members`.
     void sendToMembers(const std::vector<std::string>& members, std::string_view bytes,
                        MemberCallback callback = {});
+    /// Like sendToMembers() for all of members() except the local node, with one result. Fails with
+    /// ErrorCode::NoPeers if there is no such member, and otherwise with the first failure.
+    void sendToPeers(std::string_view bytes, Callback callback = {});
+    /// Like send(), but to "IP:PORT", which need not belong to a member.
+    void sendReliableToAddress(std::string_view address, std::string_view bytes,
+                               Callback callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Like sendBestEffort(), but to "IP:PORT", which need not belong to a member.
     void sendToAddress(std::string_view address, std::string_view bytes, Callback callback = {});
+    /// Blocks until all earlier sends and broadcasts have completed, for at most `timeout`. Fails
+    /// with ErrorCode::Timeout if some are still pending, as broadcasts are while there are no
+    /// peers. Also fails if any has failed since the previous call, with the code of the first.
+    /// Needs no thread in run(), and calls no handler or callback.
+    [[nodiscard]] OperationResult flush(
+        std::chrono::nanoseconds timeout = std::chrono::seconds(30));
+
     /// Pings the named member. On success, OperationResult::elapsed is the round-trip time.
     void ping(std::string_view member, Callback callback);
+    /// Like ping(), but to "IP:PORT". The ping names no recipient, so any node there acks it.
+    void pingAddress(std::string_view address, Callback callback);
     /// Replaces the local node's metadata and gossips the update. Fails if `meta` exceeds 512
     /// bytes.
     void setMeta(std::string_view meta, Callback callback = {});
@@ -371,10 +472,11 @@ public:
     void setGossipVerify(bool incoming, bool outgoing, Callback callback = {});
 
     /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
-    /// limit; peers do not acknowledge it. Returns false if `timeout` expires first. Concurrent and
-    /// repeated calls wait for the same leave. Does not wait for messages of send(). To rejoin
+    /// limit; peers do not acknowledge it. Then calls flush() for the rest of `timeout`, and
+    /// returns its failure, so a successful leave has left no message unsent. Broadcasts fail at
+    /// once if there are no peers. Concurrent and repeated calls wait for the same leave. To rejoin
     /// afterward, create a new Cluster.
-    bool leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
+    OperationResult leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 
     /// Blocks and dispatches handlers on the calling thread until stop() is called.
     void run();
@@ -388,8 +490,8 @@ public:
     /// close it.
     int fd() const;
     /// Runs `work` periodically inside run() or dispatch(), like a handler. Missed intervals are
-    /// skipped.
-    void every(std::chrono::nanoseconds interval, std::function<void()> work);
+    /// skipped. The first call is after one interval.
+    Timer every(std::chrono::nanoseconds interval, std::function<void()> work);
 
 private:
     struct Impl;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <utility>
@@ -7,6 +8,9 @@
 #include "engine/swim/event.h"
 
 namespace swimscope::library {
+
+/// End of a wait on one of the application's threads.
+using Deadline = std::chrono::steady_clock::time_point;
 
 /// Receives the final result of an operation, on the background thread.
 using CompletionCallback = std::function<void(const swim::CommandResult&)>;

@@ -92,6 +92,11 @@ void Inbox::putLocked(Item item) {
     if (empty()) {
         wake();
     }
+    if (std::holds_alternative<JoinStatus>(item) && m_joinStates >= kMaxQueuedJoinStates) {
+        std::erase_if(m_items,
+                      [](const Item& older) { return std::holds_alternative<JoinStatus>(older); });
+        m_joinStates = 0;
+    }
     updateCounters(item, /*isAdded=*/true);
     m_items.push_back(std::move(item));
     if (m_changes > m_mergeThreshold) {
@@ -165,6 +170,7 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
     }
     change(m_changes, std::holds_alternative<MemberChange>(item));
     change(m_notices, std::holds_alternative<Notice>(item));
+    change(m_joinStates, std::holds_alternative<JoinStatus>(item));
 }
 
 void Inbox::mergeChanges() {

@@ -38,6 +38,12 @@ struct CompletedPing {
     std::string payload;
 };
 
+/// The arguments of Config::onJoinState.
+struct JoinStatus {
+    JoinState state = JoinState::Joining;
+    OperationResult result;
+};
+
 /// A one-sentence message for the operator.
 struct Notice {
     NoticeLevel level = NoticeLevel::Info;
@@ -51,11 +57,12 @@ struct Notice {
 /// - UDP messages, acks and conflicts are dropped and counted at their common limit.
 /// - States and notices are dropped and counted, each at their own limit.
 /// - Accumulated membership changes are merged to one per member.
+/// - Of accumulated join states, only the latest is kept.
 class Inbox {
 public:
     using Work = std::function<void()>;
     using Item = std::variant<MemberChange, swim::MessageReceived, RemoteState, CompletedPing,
-                              swim::NodeNameConflict, Notice, Work>;
+                              swim::NodeNameConflict, JoinStatus, Notice, Work>;
 
     Inbox();
 
@@ -103,6 +110,7 @@ private:
     Usage m_states;
     Usage m_droppable;
     std::size_t m_notices = 0;
+    std::size_t m_joinStates = 0;
     /// When more membership changes than this are pending, they are merged to one change per
     /// member.
     std::size_t m_mergeThreshold;

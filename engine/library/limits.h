@@ -25,6 +25,8 @@ inline constexpr int kSendTimeoutsWithoutSuccess = 3;
 inline constexpr std::size_t kMaxSeedDials = 64;
 /// Maximum number of queued notices. Further notices are dropped.
 inline constexpr std::size_t kMaxQueuedNotices = 1'000;
+/// Above this many queued changes of the join state, only the latest is kept.
+inline constexpr std::size_t kMaxQueuedJoinStates = 1'000;
 /// Above this many queued membership changes, only the latest change of each member is kept.
 inline constexpr std::size_t kMaxQueuedChanges = 100'000;
 /// Maximum length of the name of a broadcast, which an application may take from a peer's message.
@@ -38,6 +40,8 @@ inline constexpr std::chrono::hours kMaxInterval = std::chrono::days(365);
 /// failure.
 inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(8);
+/// Time for which a Channel collects changes before it reads the application's state.
+inline constexpr std::chrono::milliseconds kStateRefreshDelay{100};
 /// Minimum interval between two notices about the same kind of peer problem.
 inline constexpr base::Duration kWarningInterval = std::chrono::seconds(10);
 

@@ -66,9 +66,6 @@ MemberThread::MemberThread(Config config, Inbox& inbox, base::Duration tcpTimeou
     m_delegate.meta = std::move(m_config.meta);
     m_delegate.state = std::move(m_config.state);
     m_delegate.ack = std::move(m_config.ackPayload);
-    for (const std::string& address : m_config.seeds) {
-        m_seeds.push_back({address});
-    }
 }
 
 MemberThread::~MemberThread() {
@@ -110,8 +107,8 @@ base::Status MemberThread::bind(Settings settings) {
     m_driver = std::make_unique<net::Driver>(m_loop, *std::move(sockets), *m_node,
                                              [this](base::Instant) { drain(); });
     m_driver->setAcceptCondition([this] { return m_node->canAcceptStream(); });
-    m_dialer = std::make_unique<SeedDialer>(m_loop, bound, m_address,
-                                            std::bind_front(&MemberThread::submit, this));
+    m_joiner = std::make_unique<Joiner>(m_config, m_loop, *m_node, m_inbox, bound,
+                                        std::bind_front(&MemberThread::submit, this));
     return {};
 }
 
@@ -119,17 +116,28 @@ void MemberThread::run() {
     m_loop.post([this] {
         m_node->start(m_loop.now());
         m_driver->start();
-        rejoinIfIsolated();
+        m_joiner->start();
     });
     m_thread = platform::startThreadWithoutSignals([this] { m_loop.run(); });
 }
 
 std::vector<swim::Member> MemberThread::liveMembers() {
     std::vector<swim::Member> members = invokeBlocking([this] { return m_node->members(); });
-    std::erase_if(members, [](const swim::Member& member) {
-        return member.state != swim::State::Alive && member.state != swim::State::Suspect;
-    });
+    std::erase_if(members,
+                  [](const swim::Member& member) { return !wire::isLiveState(member.state); });
     return members;
+}
+
+std::optional<swim::Member> MemberThread::findLiveMember(std::string_view name) {
+    auto member = invokeBlocking([this, name] { return m_node->find(name); });
+    if (member && !wire::isLiveState(member->state)) {
+        return std::nullopt;
+    }
+    return member;
+}
+
+swim::Member MemberThread::localMember() {
+    return invokeBlocking([this] { return m_leftMember ? *m_leftMember : *m_node->find(name()); });
 }
 
 unsigned MemberThread::healthScore() {
@@ -153,6 +161,8 @@ std::size_t MemberThread::broadcastLimit() {
 std::shared_future<void> MemberThread::leave() {
     return invokeBlocking([this] {
         if (!m_node->hasLeft()) {
+            m_leftMember = m_node->find(name());
+            m_leftMember->state = swim::State::Left;
             // The command has no timeout, because each caller applies its own.
             submit(swim::Leave{/*timeout=*/{}, swim::kAnnouncementPushPulls},
                    [this](const swim::CommandResult&) { m_leaveEnded.set_value(); });
@@ -161,21 +171,29 @@ std::shared_future<void> MemberThread::leave() {
     });
 }
 
-void MemberThread::join(std::vector<std::string> seeds, CompletionCallback done) {
+void MemberThread::join(std::vector<std::string> seeds, Cluster::Callback done) {
     m_loop.post(
-        [this, seeds = std::move(seeds), done = std::move(done)] { m_dialer->join(seeds, done); });
+        [this, seeds = std::move(seeds), done = std::move(done)] { m_joiner->join(seeds, done); });
+}
+
+JoinStatus MemberThread::waitForJoin(Deadline deadline) {
+    const Joiner* joiner = invokeBlocking([this] { return m_joiner.get(); });
+    return joiner->waitForJoin(deadline);
 }
 
 void MemberThread::send(std::vector<Recipient> recipients, base::BytesView payload) {
     // The exact limit depends on the keys, which only the background thread can read.
     const bool canFit = payload.size() <= wire::kMaxUserMessage;
-    const auto message = swim::ReliableMessage::compress(canFit ? payload : base::BytesView());
+    const base::BytesView content = canFit ? payload : base::BytesView();
+    const auto message = m_config.enableCompression ? swim::ReliableMessage::compress(content)
+                                                    : swim::ReliableMessage(base::toBytes(content));
     m_loop.post(
         [this, recipients = std::move(recipients), message, size = payload.size()]() mutable {
             const base::Status status = m_node->payloadLimits().check(size, /*isReliable=*/true);
             for (Recipient& recipient : recipients) {
                 if (status) {
-                    m_sends.add({{std::move(recipient.name), message}, std::move(recipient.done)});
+                    m_sends.add({{std::move(recipient.name), message, recipient.address},
+                                 std::move(recipient.done)});
                 } else {
                     recipient.done(makeFailure(status.failure()));
                 }
@@ -288,21 +306,25 @@ void MemberThread::resumeMessages() {
     m_loop.post([this] { m_driver->flush(); });
 }
 
-void MemberThread::runPeriodically(base::Duration interval, std::function<void()> work) {
-    m_loop.post([this, interval, work = std::make_shared<std::function<void()>>(std::move(work))] {
-        scheduleRepeating(interval, work);
+void MemberThread::runPeriodically(PeriodicWork periodic) {
+    m_loop.post([this, shared = std::make_shared<PeriodicWork>(std::move(periodic))] {
+        scheduleRepeating(shared);
     });
 }
 
-/// Queues `work` for the application after `interval`. The next interval starts only when the
+/// Queues the work for the application after its interval. The next interval starts only when the
 /// application runs the work, so invocations never accumulate.
-void MemberThread::scheduleRepeating(base::Duration interval,
-                                     const std::shared_ptr<std::function<void()>>& work) {
-    m_loop.after(interval, [this, interval, work] {
-        m_inbox.put(Inbox::Work([this, interval, work] {
-            m_loop.post([this, interval, work] { scheduleRepeating(interval, work); });
-            (*work)();
-        }));
+void MemberThread::scheduleRepeating(const std::shared_ptr<PeriodicWork>& periodic) {
+    const Inbox::Work invoke = [this, periodic] {
+        if (!*periodic->isCanceled) {
+            m_loop.post([this, periodic] { scheduleRepeating(periodic); });
+            periodic->work();
+        }
+    };
+    m_loop.after(periodic->interval, [this, periodic, invoke] {
+        if (!*periodic->isCanceled) {
+            m_inbox.put(invoke);
+        }
     });
 }
 
@@ -318,10 +340,18 @@ void MemberThread::drain() {
     do {
         startSends();
         m_node->takeEvents(events);
+        // A handler must not see an older count than its event implies.
+        m_liveCount = m_node->liveCount();
         for (swim::Event& event : events) {
             handleEvent(event);
         }
     } while (!events.empty());
+    m_joiner->update();
+    if (m_node->hasLeft() && !hasLivePeer(*m_node) && !m_delegate.queue.empty()) {
+        m_delegate.queue.failAll(
+            makeFailure(base::ErrorCode::HasLeft,
+                        "Cannot broadcast: the local node has left and has no peers"));
+    }
     m_node->setMessagesPaused(!m_inbox.hasRoomForTcpMessage());
     m_delegate.transmitLimit =
         swim::retransmitLimit(m_node->options().retransmitMult, m_node->liveCount());
@@ -358,6 +388,7 @@ void MemberThread::handleEvent(swim::Event& event) {
             m_inbox.put(*std::move(notice));
         }
     }
+    m_joiner->handleEvent(event);
     using Kind = MemberChange::Kind;
     if (auto* joined = std::get_if<swim::NodeJoined>(&event)) {
         enqueue(Kind::Join, m_config.onJoin, joined->member);
@@ -368,11 +399,9 @@ void MemberThread::handleEvent(swim::Event& event) {
     } else if (auto* died = std::get_if<swim::NodeDied>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, died->member);
         m_sends.removeMember(died->member.name(), kMemberDead);
-        rejoinIfIsolated();
     } else if (auto* left = std::get_if<swim::NodeLeft>(&event)) {
         enqueue(Kind::Leave, m_config.onLeave, left->member);
         m_sends.removeMember(left->member.name(), kMemberLeft);
-        rejoinIfIsolated();
     } else if (auto* updated = std::get_if<swim::NodeUpdated>(&event)) {
         enqueue(Kind::Update, m_config.onUpdate, updated->member);
     } else if (auto* message = std::get_if<swim::MessageReceived>(&event)) {
@@ -428,49 +457,6 @@ void MemberThread::postNotice(NoticeLevel level, std::string text) {
     if (m_config.onNotice) {
         m_inbox.put(Notice{level, std::move(text)});
     }
-}
-
-void MemberThread::rejoinIfIsolated() {
-    if (m_node->liveCount() > 1) {
-        return;
-    }
-    m_needsSeed = true;
-    for (Seed& seed : m_seeds) {
-        if (!seed.isActive) {
-            seed = Seed{seed.address};
-            dialSeed(seed);
-        }
-    }
-}
-
-void MemberThread::dialSeed(Seed& seed) {
-    seed.isActive = m_needsSeed && !m_node->hasLeft();
-    if (seed.isActive) {
-        m_dialer->join({seed.address}, [this, &seed](const swim::CommandResult& result) {
-            handleSeedResult(seed, result);
-        });
-    }
-}
-
-void MemberThread::handleSeedResult(Seed& seed, const swim::CommandResult& result) {
-    const std::string text = result.text.text();
-    // A response adds no peer if a veto rejects the seed or a load balancer selects the local node.
-    if (result.ok && m_node->liveCount() > 1) {
-        m_needsSeed = false;
-        seed.isActive = false;
-        postNotice(NoticeLevel::Info, text);
-        return;
-    }
-    // The nodes of a cluster usually share one list of seeds, which includes the local node.
-    const bool isError = !result.ok && result.cause.code != base::ErrorCode::LocalAddress;
-    if (isError && seed.lastError != text) {
-        seed.lastError = text;
-        const bool isVersionError = result.cause.code == base::ErrorCode::DelegateVersion;
-        postNotice(NoticeLevel::Warning,
-                   text + (isVersionError ? "; see Config::delegateVersion" : ""));
-    }
-    m_loop.after(seed.backoff, [this, &seed] { dialSeed(seed); });
-    seed.backoff = std::min(2 * seed.backoff, kSeedBackoffMax);
 }
 
 }  // namespace swimscope::library

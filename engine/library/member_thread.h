@@ -1,10 +1,12 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <future>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -15,9 +17,8 @@
 #include "engine/library/cluster_delegate.h"
 #include "engine/library/completion.h"
 #include "engine/library/inbox.h"
-#include "engine/library/limits.h"
+#include "engine/library/joiner.h"
 #include "engine/library/notices.h"
-#include "engine/library/seed_dialer.h"
 #include "engine/library/send_queue.h"
 #include "engine/library/settings.h"
 #include "engine/net/driver.h"
@@ -29,13 +30,20 @@ namespace swimscope::library {
 enum class KeyChange : std::uint8_t { Add, Use, Remove };
 
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
-/// for, and retries the seeds as Config::seeds describes. The public methods are meant to be called
-/// from other threads.
+/// for. The public methods are meant to be called from other threads.
 class MemberThread {
 public:
     struct Recipient {
         std::string name;
         CompletionCallback done;
+        /// If set, the message goes to this address, and `name` only appears in the result.
+        std::optional<base::Endpoint> address{};
+    };
+    /// The arguments and the result of Cluster::every().
+    struct PeriodicWork {
+        base::Duration interval;
+        std::function<void()> work;
+        std::shared_ptr<const std::atomic<bool>> isCanceled;
     };
 
     /// Binds the sockets and starts the thread. `inbox` must outlive the returned object.
@@ -47,13 +55,20 @@ public:
     /// Returns the alive and suspect members, sorted by name. Blocks until the background thread
     /// responds.
     std::vector<swim::Member> liveMembers();
+    std::optional<swim::Member> findLiveMember(std::string_view name);
+    swim::Member localMember();
+    /// Returns the size of liveMembers() without blocking.
+    std::size_t liveCount() const { return m_liveCount; }
     unsigned healthScore();
     Metrics metrics();
     std::size_t broadcastLimit();
     /// Starts the leave unless it has been started. The future is ready when the leave has ended.
     std::shared_future<void> leave();
-    void join(std::vector<std::string> seeds, CompletionCallback done);
-    /// Compresses `payload` on the calling thread.
+    /// Calls `done` on the background thread.
+    void join(std::vector<std::string> seeds, Cluster::Callback done);
+    /// Like Joiner::waitForJoin(), but after all earlier calls of join() and leave() have begun.
+    JoinStatus waitForJoin(Deadline deadline);
+    /// Compresses `payload` on the calling thread, if compression is enabled.
     void send(std::vector<Recipient> recipients, base::BytesView payload);
     void broadcast(std::string name, base::Bytes bytes, CompletionCallback done);
     void postCommand(swim::Command command, CompletionCallback done);
@@ -63,19 +78,9 @@ public:
     void changeKey(KeyChange change, std::string_view text, CompletionCallback done);
     /// Continues the delivery of TCP messages. Call after taking one from the inbox.
     void resumeMessages();
-    void runPeriodically(base::Duration interval, std::function<void()> work);
+    void runPeriodically(PeriodicWork periodic);
 
 private:
-    /// An entry of Config::seeds. Each is retried on its own, so that none delays another.
-    struct Seed {
-        std::string address;
-        /// True while an attempt is in progress or scheduled.
-        bool isActive = false;
-        base::Duration backoff = kSeedBackoffMin;
-        /// The last error that was reported, used to suppress repeats.
-        std::string lastError{};
-    };
-
     MemberThread(Config config, Inbox& inbox, base::Duration tcpTimeout);
     base::Status bind(Settings settings);
     void run();
@@ -97,11 +102,7 @@ private:
     /// Called after a failed message. A dead member is dialed as in memberlist, because it may be
     /// running, but its backlog must not wait for one timeout per message.
     void failBacklogIfDeparted(const std::string& name);
-    void scheduleRepeating(base::Duration interval,
-                           const std::shared_ptr<std::function<void()>>& work);
-    void rejoinIfIsolated();
-    void dialSeed(Seed& seed);
-    void handleSeedResult(Seed& seed, const swim::CommandResult& result);
+    void scheduleRepeating(const std::shared_ptr<PeriodicWork>& periodic);
     void handleEvent(swim::Event& event);
     void handleAck(const swim::ProbeAnswered& ack);
     void handlePushPull(const swim::PushPullDone& pushPull);
@@ -120,11 +121,10 @@ private:
     std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
     SendQueue m_sends;
-    std::unique_ptr<SeedDialer> m_dialer;
-    /// Never resized after construction, because callbacks refer to the entries.
-    std::vector<Seed> m_seeds;
-    /// True from the moment at which no peer is alive until a seed has responded.
-    bool m_needsSeed = true;
+    std::unique_ptr<Joiner> m_joiner;
+    std::atomic<std::size_t> m_liveCount = 1;
+    /// The local node's entry since the leave. The member list reaps it after some time.
+    std::optional<swim::Member> m_leftMember;
     NoticeFormatter m_notices;
     std::promise<void> m_leaveEnded;
     const std::shared_future<void> m_leave = m_leaveEnded.get_future();

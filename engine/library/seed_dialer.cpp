@@ -12,9 +12,6 @@
 
 namespace swimscope::library {
 
-namespace {
-
-/// Returns how far the attempt to join a seed got before it failed with `code`.
 int rankProgress(base::ErrorCode code) {
     switch (code) {
         case base::ErrorCode::LocalAddress:
@@ -29,8 +26,6 @@ int rankProgress(base::ErrorCode code) {
             return 4;
     }
 }
-
-}  // namespace
 
 /// One call of join().
 struct SeedDialer::Attempt {

@@ -15,6 +15,9 @@
 
 namespace swimscope::library {
 
+/// Returns how far the attempt to join a seed got before it failed with `code`. Higher is further.
+int rankProgress(base::ErrorCode code);
+
 /// Joins through all addresses of a list of seeds in parallel, up to kMaxSeedDials at a time. A
 /// single swim::Join would dial them in turn, so that a silent address delays the others by the TCP
 /// timeout. Use only on the loop's thread.
@@ -28,6 +31,8 @@ public:
     /// Calls `done` once: with the first success, or with every reason when all addresses have
     /// failed. The remaining addresses are also dialed after a success.
     void join(const std::vector<std::string>& seeds, CompletionCallback done);
+    /// Returns true if addresses wait because kMaxSeedDials are in progress.
+    bool hasBacklog() const { return !m_waiting.empty(); }
 
 private:
     struct Attempt;

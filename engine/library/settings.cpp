@@ -124,6 +124,13 @@ base::Status parseIntervals(const Config& config, Settings& settings) {
         }
         option = *value;
     }
+    const bool isRejoinValid =
+        config.rejoinInterval == 0ms ||
+        (config.rejoinInterval >= kSeedBackoffMin && config.rejoinInterval <= kMaxInterval);
+    if (!isRejoinValid) {
+        return base::Error{
+            base::verbatim("Invalid rejoinInterval: expected 0, or 1 s to 365 days")};
+    }
     // A longer timeout would leave no time for indirect probes.
     if (options.probeInterval > 0ms && options.probeTimeout >= options.probeInterval) {
         return base::Error{base::verbatim("Invalid probeTimeout of " +
@@ -188,6 +195,10 @@ base::Result<Settings> parseConfig(const Config& config) {
     settings.options = swim::Options::preset(toSwimTiming(config.timing));
     settings.options.name = config.name.empty() ? platform::hostName() : config.name;
     settings.options.versions.dCur = config.delegateVersion;
+    settings.options.versions.dMin = config.delegateVersionMin;
+    settings.options.versions.dMax = config.delegateVersionMax;
+    settings.options.enableCompression = config.enableCompression;
+    settings.options.disableTcpPings = config.disableTcpPings;
     settings.options.udpBufferSize = config.udpBufferSize;
     applyCounts(config, settings.options);
     installVetoes(config, settings.options);

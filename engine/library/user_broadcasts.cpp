@@ -39,6 +39,11 @@ void UserBroadcasts::take(std::size_t overhead, std::size_t limit, std::uint32_t
         makeSuccess(base::phrase("Broadcast (unacknowledged, may arrive more than once)")));
 }
 
+void UserBroadcasts::failAll(const swim::CommandResult& failure) {
+    m_queue.prune(/*max=*/0);
+    completeFinished(failure);
+}
+
 void UserBroadcasts::completeFinished(const swim::CommandResult& result) {
     std::vector<swim::BroadcastQueue::TicketUpdate> updates;
     m_queue.takeTicketUpdates(updates);

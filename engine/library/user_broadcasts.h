@@ -15,7 +15,7 @@ namespace swimscope::library {
 /// membership updates leave in a packet. A backlog therefore never delays a refutation or a leave.
 ///
 /// Each callback is invoked once: with success at the retransmit limit or on replacement, and with
-/// a failure on eviction. A callback must not call this object.
+/// a failure otherwise. A callback must not call this object.
 class UserBroadcasts {
 public:
     /// Queues `bytes`, replacing the broadcast with the same `name` unless that is empty.
@@ -23,6 +23,8 @@ public:
     /// Implements swim::Delegate::broadcasts().
     void take(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
               std::vector<base::Bytes>& out);
+    /// Removes all broadcasts, and completes them with `failure`.
+    void failAll(const swim::CommandResult& failure);
     std::size_t size() const { return m_queue.size(); }
     bool empty() const { return m_queue.empty(); }
 

@@ -1,5 +1,5 @@
-# The public library: the objects of its layers, the two API headers (engine/library/cluster.h and
-# node.h), and every header that these include.
+# The public library: the objects of its layers, the API headers (engine/library/cluster.h,
+# channel.h and node.h), and every header that these include.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 find_package(OpenSSL REQUIRED)
@@ -24,7 +24,7 @@ add_library(swimscope_public_library ${objects})
 add_library(Swimscope::cluster ALIAS swimscope_public_library)
 # Increment SOVERSION on every ABI change.
 set_target_properties(swimscope_public_library PROPERTIES OUTPUT_NAME swimscope EXPORT_NAME cluster
-  VERSION ${PROJECT_VERSION} SOVERSION 4 LINKER_LANGUAGE CXX)
+  VERSION ${PROJECT_VERSION} SOVERSION 5 LINKER_LANGUAGE CXX)
 target_compile_features(swimscope_public_library INTERFACE cxx_std_20)
 target_include_directories(swimscope_public_library INTERFACE
   $<BUILD_INTERFACE:${include}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)

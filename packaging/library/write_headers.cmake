@@ -1,7 +1,7 @@
 # Generates the installed headers: the API headers and their transitive includes, with include paths
 # rewritten to swimscope/. Unchanged files are not rewritten, to avoid rebuilds.
 cmake_minimum_required(VERSION 3.25)
-set(pending engine/library/cluster.h engine/library/node.h)
+set(pending engine/library/cluster.h engine/library/channel.h engine/library/node.h)
 
 set(written swimscope/version.h)
 while(pending)

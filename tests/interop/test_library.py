@@ -3,7 +3,7 @@
 import os
 import signal
 
-from support.harness import Case, Process, built, in_default_suite, wait_until
+from support.harness import TIMEOUT, Case, Process, built, in_default_suite, wait_until
 from support.peers import PORT, GoPeer, SerfAgent
 
 
@@ -15,8 +15,8 @@ class Example(Process):
         super().__init__(f"{example} {name}",
                          [os.path.join(folder, example), name, f"{address}:{PORT}", seed], address)
 
-    def wait_line(self, text):
-        self.wait(lambda line: text in line, f"'{text}'")
+    def wait_line(self, text, timeout=TIMEOUT):
+        self.wait(lambda line: text in line, f"'{text}'", timeout)
 
 
 class LibraryTest(Case):
@@ -57,11 +57,12 @@ class LibraryTest(Case):
         nodes["b"].wait_line("size = small")
 
         peer.execute("partition")
-        # Each group wins one conflict. Only a push/pull can carry the large values.
+        # Each group wins one conflict, because the example's versions are Unix times. Only a
+        # push/pull can carry the large values.
         large = "x" * 2000
         for line in ("color blue", "size tiny", f"cpp {large}"):
             nodes["a"].write_line(line)
-        for line in ("color 2 green", "size 2 huge", f"go 1 {large}"):
+        for line in (f"color {1 << 40} green", "size 2 huge", f"go 1 {large}"):
             peer.execute(f"set {line}")
         nodes["b"].wait_line("color = blue")
         for name, node in nodes.items():
@@ -87,7 +88,7 @@ class LibraryTest(Case):
             peers[name] = GoPeer(name, self.network.address(), timing="lan", store=True)
             peers[name].execute(f"join {seed}")
         address = self.network.address()
-        local = Example("channel", "local", address, seed)
+        local = Example("key_value", "local", address, seed)
         for name in peers:
             local.wait_line(f"{name} joined")
 
@@ -99,7 +100,7 @@ class LibraryTest(Case):
             peer.wait_event("entry", key="large", value=large, via="gossip")
         peers["go-1"].wait_event("join", node="local")
         peers["go-1"].execute("send-reliable local " + f"reply 1 {large}x\n".encode().hex())
-        local.wait_line(f"reply has {len(large) + 1} bytes")
+        local.wait_line(f"reply = {large}x")
 
         # No node relays the reply, so only a push/pull with the example can carry it.
         late_go = GoPeer("late-go", self.network.address(), store=True)
@@ -109,9 +110,65 @@ class LibraryTest(Case):
             return late_go.events("entry", key="reply", via="state")
 
         wait_until(pull_reply, "the example's next update of its state")
-        late = Example("channel", "late", self.network.address(), f"{address}:{PORT}")
-        for key, size in (("small", 5), ("large", len(large)), ("reply", len(large) + 1)):
-            late.wait_line(f"{key} has {size} bytes")
+        late = Example("key_value", "late", self.network.address(), f"{address}:{PORT}")
+        for key, value in (("small", "hello"), ("large", large), ("reply", large + "x")):
+            late.wait_line(f"{key} = {value}")
+
+    def test_channel_converges_under_loss_and_after_reaping_and_then_falls_silent(self):
+        seed = GoPeer("go-seed", self.network.address(), timing="lan", store=True)
+        other = GoPeer("go-other", self.network.address(), timing="lan", store=True)
+        other.execute(f"join {seed.address}")
+        peers = [seed, other]
+        nodes = [Example("key_value", name, self.network.address(), seed.address) for name in "ab"]
+        expected = {}
+
+        def write_everywhere(phase):
+            for index, writer in enumerate(peers + nodes):
+                for size in (9, 650, 3001):
+                    key = f"{phase}-{index}-{size}"
+                    expected[key] = str(index) * size
+                    if writer in peers:
+                        writer.execute(f"set {key} 1 {expected[key]}")
+                    else:
+                        writer.write_line(f"{key} {expected[key]}")
+
+        def progress(peer):
+            peer.execute("progress")
+            return peer.events("progress")[-1]
+
+        def await_convergence():
+            # A repair can take several push/pulls with random peers, 30 s apart.
+            timeout = 240
+            for key, value in expected.items():
+                for node in nodes:
+                    node.wait_line(f"{key} = {value}", timeout)
+                for peer in peers:
+                    peer.wait_event("entry", timeout=timeout, key=key, value=value)
+
+        for peer in peers:
+            peer.wait_event("join", node="a")
+            peer.wait_event("join", node="b")
+            peer.execute("loss 30")
+        write_everywhere("loss")
+        await_convergence()
+
+        other.execute("loss 0")
+        seed.execute("loss 0")
+        seed.execute("partition")
+        wait_until(lambda: (progress(seed)["listed"], progress(other)["listed"]) == (1, 3),
+                   "each group has reaped the other", timeout=180)
+        write_everywhere("partition")
+        seed.execute("heal")
+        await_convergence()
+
+        peers.append(GoPeer("go-late", self.network.address(), timing="lan", store=True))
+        peers[-1].execute(f"join {seed.address}")
+        nodes.append(Example("key_value", "late", self.network.address(), other.address))
+        await_convergence()
+
+        # A queued broadcast would go out in one of 25 gossip rounds.
+        wait_until(lambda: all(progress(peer)["idle"] > 5 for peer in peers),
+                   "the end of the relayed messages")
 
     def test_no_reliable_message_is_lost_under_load(self):
         # The first 3,000 messages exceed the 64 MiB of the handlers' queue.

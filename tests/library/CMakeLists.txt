@@ -19,7 +19,7 @@ foreach(component library development)
   add_step(install_${component} "" installed_library ${CMAKE_COMMAND}
     --install ${PROJECT_BINARY_DIR} --prefix ${installed} --component ${component})
 endforeach()
-foreach(example hello key_value channel custom_loop custom_transport)
+foreach(example hello key_value custom_loop custom_transport)
   add_step(${example} installed_library example_programs ${CMAKE_COMMAND} ${project}
     -DFROM=${PROJECT_SOURCE_DIR}/engine/library/examples/${example} -DTO=${examples}/${example}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
@@ -46,6 +46,13 @@ file(CONFIGURE OUTPUT readme.cpp
   CONTENT "#include <csignal>\n#include <iostream>\n#include <swimscope/cluster.h>\nint main() {\n@body@}\n")
 add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
+# Compiles the guide's program for a channel in the same way.
+file(READ ${guide} text)
+string(REGEX REPLACE ".*`alice 42`:\n\n```cpp\n([^`]*)```.*" "\\1" body "${text}")
+file(CONFIGURE OUTPUT guide.cpp CONTENT "#include <iostream>\n#include <map>\n#include <sstream>
+#include <thread>\n#include <swimscope/channel.h>\nint main() {\n@body@}\n")
+add_step(guide installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+  -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/guide.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
   "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script} CONFIGURATIONS full)

@@ -45,6 +45,25 @@ TEST(KeyValue, ReplicatesValueWithSpaces) {
     EXPECT_TRUE(late.waitForOutput("greeting = hello world"));
 }
 
+TEST(KeyValue, ExitsWithSuccessOnlyIfItsWritesWereSent) {
+    const std::string seed = test::closedAddress(1);
+    const auto write = [&seed](const std::string& key, std::size_t size) {
+        ExampleProcess writer(program("key_value"), {key, test::anyPort(2), seed});
+        writer.writeInput(key + " " + std::string(size, 'x') + "\n");
+        writer.closeInput();
+        return writer.exitCode();
+    };
+    EXPECT_EQ(write("small", 5), 1);
+    EXPECT_EQ(write("large", 5000), 1);
+
+    ExampleProcess first(program("key_value"), {"first", seed});
+    ASSERT_TRUE(first.waitForOutput("first joined"));
+    EXPECT_EQ(write("small", 5), 0);
+    EXPECT_TRUE(first.waitForOutput("small = xxxxx"));
+    EXPECT_EQ(write("large", 5000), 0);
+    EXPECT_TRUE(first.waitForOutput("large = " + std::string(5000, 'x')));
+}
+
 /// Connects to `port` and returns everything that the server sends.
 std::string readFromPort(int port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM, 0);

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <arpa/inet.h>
@@ -82,6 +83,7 @@ public:
             written += static_cast<std::size_t>(size);
         }
     }
+    void closeInput() { ::close(std::exchange(m_in, -1)); }
     void signal(int number) const { ::kill(m_pid, number); }
     /// Sends SIGTERM and returns the exit code.
     int terminate() {

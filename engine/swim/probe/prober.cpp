@@ -195,7 +195,8 @@ void Prober::ping(CommandId id, const SendPing& command) {
         return;
     }
     const std::uint32_t seqNo = m_core.nextSeqNo();
-    m_appPings.insert_or_assign(seqNo, RequestedPing{id, command.node, *to, m_core.now});
+    const std::string target = command.node.empty() ? to->toString() : command.node;
+    m_appPings.insert_or_assign(seqNo, RequestedPing{id, target, *to, m_core.now});
     m_core.timers.set({TimerKind::AppPing, seqNo}, m_core.now + m_core.options.probeTimeout);
     m_gossip.sendWithPiggyback(*to, encodePing(seqNo, command.node));
 }

@@ -17,7 +17,7 @@ namespace {
 
 class Messenger {
 public:
-    bool start(swimscope::Config config, std::string& error) {
+    bool start(swimscope::Config config, swimscope::Error& error) {
         config.onMessage = [this](const swimscope::Message& message) {
             m_receivedBytes += message.bytes.size();
         };
@@ -98,8 +98,8 @@ int main(int argc, char** argv) {
     config.bind = argv[2];
     config.seeds.assign(argv + 3, argv + argc);
     Messenger messenger;
-    if (std::string error; !messenger.start(config, error)) {
-        std::cerr << error << "\n";
+    if (swimscope::Error error; !messenger.start(config, error)) {
+        std::cerr << error.text << "\n";
         return 1;
     }
     std::cout << "ready" << std::endl;

@@ -14,10 +14,10 @@ int main(int argc, char** argv) {
     config.bind = argv[2];
     config.seeds.assign(argv + 3, argv + argc);
     config.onJoin = [&](const swimscope::Member&) { ++joined; };
-    std::string error;
+    swimscope::Error error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
-        std::cerr << error << "\n";
+        std::cerr << error.text << "\n";
         return 1;
     }
     std::cout << "ready" << std::endl;

@@ -59,9 +59,12 @@ public:
             const char* prefixes[] = {"info: ", "warning: ", "error: "};
             notices.push_back(prefixes[static_cast<int>(level)] + notice);
         };
-        std::string error;
+        config.onJoinState = [this](JoinState state, const OperationResult&) {
+            states.push_back(state);
+        };
+        Error error;
         cluster = Cluster::create(std::move(config), error);
-        EXPECT_TRUE(cluster) << error;
+        EXPECT_TRUE(cluster) << error.text;
     }
     explicit TestNode(const std::string& name, std::vector<std::string> seeds = {})
         : TestNode(makeConfig(name, std::move(seeds))) {}
@@ -84,6 +87,7 @@ public:
     std::vector<Member> updated;
     std::vector<Message> messages;
     std::vector<std::string> notices;
+    std::vector<JoinState> states;
     std::unique_ptr<Cluster> cluster;
 };
 
@@ -116,7 +120,7 @@ TEST(Cluster, MembersJoinAndSeeEachOther) {
     EXPECT_EQ(b.joined[1].protocol.max, 5);
     EXPECT_EQ(b.joined[1].protocol.current, 2);
     EXPECT_EQ(b.joined[1].delegate.current, 7);
-    EXPECT_EQ(b.joined[1].address, a->address());
+    EXPECT_EQ(b.joined[1].address(), a->address());
     const std::vector<Member> members = b->members();
     ASSERT_EQ(members.size(), 2u);
     EXPECT_EQ(members[0].name, "a");
@@ -175,7 +179,7 @@ TEST(Cluster, AcceptsExtremeDurationsAndEmptyWork) {
         b->every(1ns, {});
         b->every(std::chrono::nanoseconds::max(), [] { ADD_FAILURE(); });
         ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return b.joined.size() == 2; }));
-        EXPECT_EQ(b->leave(timeout), timeout > 0ns);
+        EXPECT_EQ(b->leave(timeout).ok, timeout > 0ns);
         EXPECT_TRUE(dispatchUntil({&a, &b}, [&] { return a.departed.size() == 1; }));
     }
 }
@@ -212,7 +216,7 @@ TEST(Cluster, InvalidRequestsFailWithCode) {
     EXPECT_EQ(awaitCode(a, [&](auto done) { a->addKey("8jTnC6WzYmdV6QsYsX8DqA==", done); }),
               InvalidArgument);
     EXPECT_EQ(awaitCode(a, [&](auto done) { a->setMeta("x", done); }), None);
-    ASSERT_TRUE(a->leave());
+    EXPECT_EQ(a->leave().code, UnknownMember);
     EXPECT_EQ(awaitCode(a, [&](auto done) { a->setMeta("y", done); }), HasLeft);
 }
 
@@ -230,8 +234,249 @@ TEST(Cluster, FailedJoinHasTheCodeOfTheSeedThatGotFurthest) {
     EXPECT_EQ(join({a->address()}), InvalidArgument);
     EXPECT_EQ(join({a->address(), closed, "a:b:c"}), Unreachable);
     EXPECT_EQ(join({closed, encrypted->address(), a->address()}), Rejected);
-    ASSERT_TRUE(a->leave());
+    ASSERT_TRUE(a->leave().ok);
     EXPECT_EQ(join({closed}), HasLeft);
+}
+
+TEST(Cluster, PortOfAGoProgramSendsAfterItsJoinWithoutDispatch) {
+    TestNode seed(TestNode::makeConfig("seed"), Timing::Lan);
+    for (const bool usesJoin : {false, true}) {
+        const std::vector<std::string> seeds{test::closedAddress(1), seed->address()};
+        Config config = TestNode::makeConfig(usesJoin ? "second" : "first");
+        if (!usesJoin) {
+            config.seeds = seeds;
+        }
+        TestNode writer(config, Timing::Lan);
+        if (usesJoin) {
+            writer->join(seeds);
+        }
+        ASSERT_TRUE(writer->waitForJoin(2min).ok);
+        EXPECT_EQ(writer->memberCount(), 2U);
+        writer->send("seed", std::string(100'003, 'x'));
+        writer->broadcast(config.name);
+        const OperationResult left = writer->leave(2min);
+        EXPECT_TRUE(left.ok) << left.text;
+        EXPECT_EQ(writer->waitForJoin().code, ErrorCode::HasLeft);
+        writer.cluster.reset();
+        ASSERT_TRUE(dispatchUntil({&seed}, [&] {
+            return std::ranges::count(seed.messages, config.name, &Message::bytes) > 0 &&
+                   std::ranges::count(seed.messages, true, &Message::reliable) == 1;
+        }));
+        seed.messages.clear();
+    }
+}
+
+TEST(Cluster, JoinStateFollowsTheSeedAndTheLastPeer) {
+    using enum JoinState;
+    const std::string address = test::closedAddress(1);
+    TestNode node("node", {address});
+    EXPECT_EQ(node->waitForJoin(2min).code, ErrorCode::Unreachable);
+    EXPECT_EQ(node->joinState(), Alone);
+
+    Config config = TestNode::makeConfig("seed", {address});
+    config.bind = address;
+    TestNode seed(config);
+    ASSERT_TRUE(dispatchUntil({&node}, [&] { return node.states.size() == 3; }));
+    EXPECT_EQ(node.joined.size(), 2U);
+    ASSERT_TRUE(seed->leave(2min).ok);
+    seed.cluster.reset();
+    ASSERT_TRUE(dispatchUntil({&node}, [&] { return node.states.size() == 4; }));
+    EXPECT_TRUE(node->leave().ok);
+    node->dispatch();
+    EXPECT_EQ(node.states, (std::vector{Joining, Alone, Joined, Alone, Left}));
+}
+
+TEST(Cluster, NodeWithoutAnotherSeedIsAloneAtOnce) {
+    Config config = TestNode::makeConfig("first");
+    EXPECT_EQ(TestNode(config)->waitForJoin(2min).code, ErrorCode::NoPeers);
+    config.bind = test::closedAddress(1);
+    config.seeds = {config.bind};
+    EXPECT_EQ(TestNode(config)->waitForJoin(2min).code, ErrorCode::NoPeers);
+}
+
+TEST(Cluster, WaitForJoinTimesOutWhileASeedIsSilent) {
+    asio::io_context context;
+    const asio::ip::tcp::acceptor silent(context, {asio::ip::make_address("127.0.0.1"), 0});
+    Config config = TestNode::makeConfig(
+        "node",
+        {test::closedAddress(1), "127.0.0.1:" + std::to_string(silent.local_endpoint().port())});
+    config.tcpTimeout = 10min;
+    TestNode node(config);
+    ASSERT_TRUE(dispatchUntil({&node}, [&] { return node.hasNotice("Cannot join"); }));
+    EXPECT_EQ(node->waitForJoin(10ms).code, ErrorCode::Timeout);
+    EXPECT_EQ(node->joinState(), JoinState::Joining);
+}
+
+TEST(Cluster, RestartAtANewAddressIsRefusedUntilTheOldEntryIsReaped) {
+    const auto makeConfig = [](const std::string& name, std::vector<std::string> seeds) {
+        Config config = TestNode::makeConfig(name, std::move(seeds));
+        config.probeInterval = 200ms;
+        config.probeTimeout = 100ms;
+        config.gossipToTheDeadTime = 200ms;
+        config.pushPullInterval = 300ms;
+        return config;
+    };
+    TestNode seed(makeConfig("seed", {}));
+    TestNode before(makeConfig("db", {seed->address()}));
+    ASSERT_TRUE(dispatchUntil({&seed}, [&] { return seed.joined.size() == 2; }));
+
+    TestNode after(makeConfig("db", {seed->address()}));
+    const OperationResult refused = after->waitForJoin(2min);
+    EXPECT_EQ(refused.code, ErrorCode::NameTaken);
+    EXPECT_NE(refused.text.find(before->address()), std::string::npos) << refused.text;
+    EXPECT_EQ(awaitCode(after, [&](auto done) { after->join({before->address()}, done); }),
+              ErrorCode::NameTaken);
+    EXPECT_EQ(before->joinState(), JoinState::Joined);
+
+    before.cluster.reset();
+    ASSERT_TRUE(dispatchUntil({&after}, [&] { return after.states.back() == JoinState::Joined; }));
+    EXPECT_EQ(seed->findMember("db").value().address(), after->address());
+}
+
+TEST(Cluster, RejoinsARestartedSeedOnlyWithAnInterval) {
+    Config seedConfig = TestNode::makeConfig("seed");
+    seedConfig.bind = test::closedAddress(1);
+    std::optional<TestNode> seed(std::in_place, seedConfig);
+    TestNode passive("passive", {seedConfig.bind});
+    ASSERT_TRUE(passive->waitForJoin(2min).ok);
+    Config config = TestNode::makeConfig("active", {seedConfig.bind});
+    config.rejoinInterval = 1s;
+    TestNode active(config);
+    ASSERT_TRUE(dispatchUntil({&passive}, [&] { return passive->memberCount() == 3; }));
+    ASSERT_TRUE((*seed)->leave(2min).ok);
+    ASSERT_TRUE(dispatchUntil({&active, &passive}, [&] {
+        return !active.departed.empty() && !passive.departed.empty();
+    }));
+
+    // Both nodes still have a peer, so only the interval makes one of them dial the seed.
+    seedConfig.name = "successor";
+    seed.emplace(seedConfig);
+    ASSERT_TRUE(
+        dispatchUntil({&passive}, [&] { return passive->findMember("successor").has_value(); }));
+    EXPECT_FALSE(passive.hasNotice("Cannot join"));
+
+    config.rejoinInterval = 999ms;
+    Error error;
+    EXPECT_FALSE(Cluster::create(config, error));
+    EXPECT_NE(error.text.find("rejoinInterval"), std::string::npos) << error.text;
+}
+
+TEST(Cluster, EveryLostMessageIsReportedWithoutACallback) {
+    TestNode a("a");
+    const std::vector<std::function<void()>> calls{
+        [&] { a->send("missing", "x"); },
+        [&] { a->sendToMembers({"missing"}, "x"); },
+        [&] { a->sendToPeers("x"); },
+        [&] { a->sendReliableToAddress(test::closedAddress(1), "x"); },
+        [&] { a->sendReliableToAddress("host", "x"); },
+        [&] { a->sendBestEffort("missing", "x"); },
+        [&] { a->sendToAddress("host", "x"); },
+        [&] { a->broadcast(std::string(1400, 'x')); }};
+    for (const auto& call : calls) {
+        a.notices.clear();
+        call();
+        const OperationResult result = a->flush(2min);
+        EXPECT_FALSE(result.ok) << &call - calls.data();
+        a->dispatch();
+        EXPECT_TRUE(a.hasNotice("warning: ")) << result.text;
+        EXPECT_TRUE(a->flush(0s).ok);
+    }
+    a->broadcast("waits for a peer");
+    EXPECT_EQ(a->flush(10ms).code, ErrorCode::Timeout);
+    EXPECT_EQ(a->leave(2min).code, ErrorCode::HasLeft);
+}
+
+TEST(Cluster, SendToPeersHasOneResultWithTheFirstFailure) {
+    TestNode a(TestNode::makeConfig("a"), Timing::Wan);
+    TestNode b(TestNode::makeConfig("b", {a->address()}), Timing::Wan);
+    TestNode c(TestNode::makeConfig("c", {a->address()}), Timing::Wan);
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.joined.size() == 3; }));
+    EXPECT_EQ(awaitCode(a, [&](auto done) { a->sendToPeers("both", done); }), ErrorCode::None);
+    ASSERT_TRUE(dispatchUntil({&c}, [&] { return c.messages.size() == 1; }));
+    c.cluster.reset();
+    EXPECT_EQ(awaitCode(a, [&](auto done) { a->sendToPeers("one", done); }),
+              ErrorCode::Unreachable);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.messages.size() == 2; }));
+    EXPECT_TRUE(a.messages.empty());
+}
+
+TEST(Cluster, SendsAndPingsToAnAddressThatIsNoMember) {
+    TestNode a(TestNode::makeConfig("a"), Timing::Wan);
+    TestNode b("b");
+    EXPECT_EQ(awaitCode(a, [&](auto done) { a->sendReliableToAddress(b->address(), "hi", done); }),
+              ErrorCode::None);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.messages.size() == 1; }));
+    EXPECT_TRUE(b.messages[0].reliable);
+    std::optional<OperationResult> ack;
+    a->pingAddress(b->address(), [&ack](const OperationResult& result) { ack = result; });
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return ack.has_value(); }));
+    EXPECT_EQ(ack->text, "Ack from " + b->address());
+    EXPECT_EQ(awaitCode(a, [&](auto done) { a->pingAddress("b", done); }),
+              ErrorCode::InvalidArgument);
+}
+
+TEST(Cluster, FindsOnlyLiveMembersAndAlwaysTheLocalOne) {
+    Config config = TestNode::makeConfig("a");
+    config.meta = "blue";
+    TestNode a(config);
+    TestNode b("b", {a->address()});
+    ASSERT_TRUE(b->waitForJoin(2min).ok);
+    const Member peer = b->findMember("a").value();
+    EXPECT_EQ(peer.ip + ":" + std::to_string(peer.port), a->address());
+    EXPECT_EQ(a->localMember().meta, "blue");
+    EXPECT_FALSE(b->findMember("missing"));
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.joined.size() == 2; }));
+    ASSERT_TRUE(a->leave(2min).ok);
+    EXPECT_EQ(a->localMember().state, MemberState::Left);
+    ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.departed.size() == 1; }));
+    EXPECT_FALSE(b->findMember("a"));
+    EXPECT_EQ(b->memberCount(), 1U);
+
+    Member v6;
+    v6.ip = "fd00::1";
+    v6.port = 7947;
+    EXPECT_EQ(v6.address(), "[fd00::1]:7947");
+}
+
+TEST(Cluster, CanceledWorkIsNotCalledAgain) {
+    TestNode a("a");
+    int canceledCalls = 0;
+    int otherCalls = 0;
+    Timer timer;
+    timer = a->every(1ms, [&] {
+        ++canceledCalls;
+        timer.cancel();
+    });
+    a->every(2ms, [&] { ++otherCalls; });
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return otherCalls >= 10; }));
+    EXPECT_EQ(canceledCalls, 1);
+}
+
+TEST(Cluster, SendsUncompressedIfCompressionIsDisabled) {
+    TestNode receiver("receiver");
+    for (const bool isEnabled : {true, false}) {
+        Config config = TestNode::makeConfig("sender");
+        config.enableCompression = isEnabled;
+        TestNode sender(config, Timing::Lan);
+        sender->sendReliableToAddress(receiver->address(), std::string(100'000, 'x'));
+        sender->sendToAddress(receiver->address(), std::string(1000, 'x'));
+        ASSERT_TRUE(sender->flush(2min).ok);
+        EXPECT_EQ(sender->metrics().tcpBytesSent < 100'000, isEnabled);
+        EXPECT_EQ(sender->metrics().udpBytesSent < 1000, isEnabled);
+    }
+}
+
+TEST(Cluster, RejectsAJoinOutsideTheRangeOfDelegateVersions) {
+    Config config = TestNode::makeConfig("seed");
+    config.delegateVersion = 5;
+    const TestNode seed(config);
+    config = TestNode::makeConfig("old", {seed->address()});
+    config.delegateVersionMin = 2;
+    config.delegateVersion = 3;
+    config.delegateVersionMax = 4;
+    const TestNode old(config);
+    EXPECT_EQ(old->waitForJoin(2min).code, ErrorCode::IncompatibleVersion);
+    EXPECT_EQ(old->localMember().delegate.min, 2);
 }
 
 TEST(Cluster, CreateFailsWithCode) {
@@ -299,7 +544,7 @@ TEST(Cluster, DistinguishesLeaveFromFailure) {
     ASSERT_TRUE(dispatchUntil({&a, &b, &c}, [&] {
         return a.joined.size() == 3 && b.joined.size() == 3 && c.joined.size() == 3;
     }));
-    EXPECT_TRUE(b->leave());
+    EXPECT_TRUE(b->leave().ok);
     ASSERT_TRUE(dispatchUntil({&a, &c}, [&] { return a.departed.size() == 1; }));
     EXPECT_EQ(a.departed[0].name, "b");
     EXPECT_EQ(a.departed[0].state, MemberState::Left);
@@ -339,7 +584,7 @@ TEST(Cluster, RetriesSeedAndRepeatsErrorAfterLastPeerLeaves) {
         ASSERT_TRUE(dispatchUntil({&a, &seed},
                                   [&] { return a.joined.size() == 2 && seed.joined.size() == 2; }));
         a.notices.clear();
-        EXPECT_TRUE(seed->leave(1min));
+        EXPECT_TRUE(seed->leave(1min).ok);
     }
     ASSERT_TRUE(dispatchUntil({&a}, hasError));
     config.name = "second";
@@ -376,9 +621,9 @@ TEST(Cluster, HandlersMayCallClusterMethods) {
             });
         }
     };
-    std::string error;
+    Error error;
     b = Cluster::create(config, error);
-    ASSERT_TRUE(b) << error;
+    ASSERT_TRUE(b) << error.text;
     b->run();
     EXPECT_EQ(seen.size(), 2u);
     ASSERT_TRUE(dispatchUntil({&a}, [&] { return !a.messages.empty() && !a.departed.empty(); }));
@@ -698,8 +943,8 @@ TEST(Cluster, EveryLeaveCallWaitsForTheLeave) {
         ASSERT_TRUE(dispatchUntil({&b}, [&] { return b.joined.size() == 2; }));
         std::vector<std::future<bool>> calls;
         for (int i = 0; i < 4; ++i) {
-            calls.push_back(
-                std::async(std::launch::async, [&] { return b->leave(canGossip ? 1min : 10ms); }));
+            calls.push_back(std::async(std::launch::async,
+                                       [&] { return b->leave(canGossip ? 1min : 10ms).ok; }));
         }
         for (std::future<bool>& call : calls) {
             EXPECT_EQ(call.get(), canGossip);
@@ -882,14 +1127,17 @@ TEST(Cluster, BacklogOfBroadcastsDoesNotDelayLeave) {
     for (int i = 0; i < 5000; ++i) {
         b->broadcast(std::string(1390, 'x'));
     }
-    EXPECT_TRUE(b->leave(1min));
+    EXPECT_EQ(b->leave(0s).code, ErrorCode::Timeout);
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.departed.size() == 1; }));
+    EXPECT_EQ(a.departed[0].state, MemberState::Left);
+    EXPECT_GT(b->metrics().queuedBroadcasts, 0U);
 }
 
 TEST(Cluster, ReportsNameConflict) {
     std::vector<std::string> conflict;
     Config config = TestNode::makeConfig("a");
     config.onConflict = [&](const Member& existing, const std::string& other) {
-        conflict = {existing.name, existing.address, other};
+        conflict = {existing.name, existing.address(), other};
     };
     TestNode a(config);
     TestNode twin("a", {a->address()});
@@ -1057,11 +1305,11 @@ void warmUpSanitizer() {
     EXPECT_EQ(first->members().size() + first->members().size(), 2u);
     Config second = TestNode::makeConfig("second");
     second.bind = first->address();
-    std::string error;
+    Error error;
     EXPECT_FALSE(Cluster::create(second, error));
     const std::system_error thrown(std::make_error_code(std::errc::too_many_files_open));
     const std::runtime_error& caught = thrown;
-    error = caught.what();
+    error.text = caught.what();
 }
 
 TEST(Cluster, ReportsFdExhaustionWithoutThrowing) {
@@ -1073,11 +1321,11 @@ TEST(Cluster, ReportsFdExhaustionWithoutThrowing) {
     std::unique_ptr<Cluster> cluster;
     for (rlimit lowered{0, original.rlim_max}; !cluster && lowered.rlim_cur < original.rlim_cur;
          ++lowered.rlim_cur) {
-        std::string error;
+        Error error;
         ::setrlimit(RLIMIT_NOFILE, &lowered);
         EXPECT_NO_THROW(cluster = Cluster::create(config, error));
         ::setrlimit(RLIMIT_NOFILE, &original);
-        EXPECT_TRUE(cluster || error.find("files") != std::string::npos) << error;
+        EXPECT_TRUE(cluster || error.text.find("files") != std::string::npos) << error.text;
     }
     EXPECT_TRUE(cluster);
 }
@@ -1087,9 +1335,9 @@ TEST(Cluster, ErrorNamesInvalidSetting) {
         Config config = TestNode::makeConfig("a");
         config.bind = test::anyPort();
         change(config);
-        std::string error;
+        Error error;
         EXPECT_FALSE(Cluster::create(config, error));
-        return error;
+        return error.text;
     };
     EXPECT_NE(createError([](Config& c) { c.bind = "nowhere"; }).find("nowhere"),
               std::string::npos);

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"log"
+	"math/rand"
 	"net"
 	"sync/atomic"
 	"time"
@@ -13,9 +14,11 @@ import (
 // link is a transport that can be cut in both directions, for a partition without privileges.
 type link struct {
 	memberlist.Transport
-	isCut   atomic.Bool
-	packets chan *memberlist.Packet
-	streams chan net.Conn
+	isCut atomic.Bool
+	// lossPercent is the share of the packets that are dropped in each direction.
+	lossPercent atomic.Int32
+	packets     chan *memberlist.Packet
+	streams     chan net.Conn
 }
 
 func newLink(bind string, port int) *link {
@@ -30,11 +33,15 @@ func newLink(bind string, port int) *link {
 	return l
 }
 
+func (l *link) dropsPacket() bool {
+	return l.isCut.Load() || rand.Int31n(100) < l.lossPercent.Load()
+}
+
 func (l *link) forward() {
 	for {
 		select {
 		case packet := <-l.Transport.PacketCh():
-			if !l.isCut.Load() {
+			if !l.dropsPacket() {
 				l.packets <- packet
 			}
 		case stream := <-l.Transport.StreamCh():
@@ -51,7 +58,7 @@ func (l *link) PacketCh() <-chan *memberlist.Packet { return l.packets }
 func (l *link) StreamCh() <-chan net.Conn           { return l.streams }
 
 func (l *link) WriteTo(bytes []byte, address string) (time.Time, error) {
-	if l.isCut.Load() {
+	if l.dropsPacket() {
 		return time.Now(), nil
 	}
 	return l.Transport.WriteTo(bytes, address)

@@ -199,7 +199,7 @@ func (p *peer) run(args []string) error {
 	argCounts := map[string]int{"members": 1, "join": 2, "send-reliable": 3, "send-best": 3,
 		"sized-reliable": 3, "sized-best": 3, "update": 2, "leave": 1, "addkey": 2, "usekey": 2,
 		"removekey": 2, "health": 1, "set": 4, "partition": 1, "heal": 1, "burst": 3,
-		"broadcast": 2, "flood": 3}
+		"broadcast": 2, "flood": 3, "loss": 2, "progress": 1}
 	if count, known := argCounts[args[0]]; !known || len(args) != count {
 		return fmt.Errorf("invalid command: %s", strings.Join(args, " "))
 	}
@@ -233,6 +233,12 @@ func (p *peer) run(args []string) error {
 		p.store.merge(strings.Join(args[1:], " "), "command")
 	case "partition", "heal":
 		p.link.isCut.Store(args[0] == "partition")
+	case "progress":
+		p.store.emitProgress()
+	case "loss":
+		percent, err := strconv.Atoi(args[1])
+		p.link.lossPercent.Store(int32(percent))
+		return err
 	case "health":
 		emit("health", fields{"score": p.list.GetHealthScore()})
 	}
@@ -293,7 +299,7 @@ func main() {
 	relay := flag.Bool("relay", false, "broadcast each new user message again")
 	retransmits := flag.Int("retransmits", 20, "number of copies of each broadcast")
 	compresses := flag.Bool("compress", true, "compress the packets of the main node")
-	isStore := flag.Bool("store", false, "run a key-value store; enables set, partition and heal")
+	isStore := flag.Bool("store", false, "run a key-value store; enables set, progress, loss, partition and heal")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
 	format := flag.String("format", "", "print a random record in this format, or check the argument against it")

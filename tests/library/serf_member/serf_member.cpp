@@ -22,10 +22,10 @@ int main(int argc, char** argv) {
     config.onNotice = [](swimscope::NoticeLevel, const std::string& notice) {
         std::cerr << notice << std::endl;
     };
-    std::string error;
+    swimscope::Error error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
-        std::cerr << error << "\n";
+        std::cerr << error.text << "\n";
         return 1;
     }
     activeCluster = cluster.get();

@@ -67,10 +67,10 @@ int main(int argc, char** argv) {
         std::cout << "received " << std::stoul(message.bytes) << ' ' << message.bytes.size()
                   << std::endl;
     };
-    std::string error;
+    swimscope::Error error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
-        std::cerr << error << "\n";
+        std::cerr << error.text << "\n";
         return 1;
     }
     while (cluster->members().size() < 2) {

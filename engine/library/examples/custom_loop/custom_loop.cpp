@@ -46,7 +46,7 @@ void serveClient(int server, const swimscope::Cluster& cluster) {
     const int client = ::accept4(server, nullptr, nullptr, SOCK_CLOEXEC);
     std::string text;
     for (const swimscope::Member& member : cluster.members()) {
-        text += member.name + " " + member.address + "\n";
+        text += member.name + " " + member.address() + "\n";
     }
     ::send(client, text.data(), text.size(), MSG_NOSIGNAL);
     ::close(client);
@@ -66,14 +66,13 @@ int main(int argc, char** argv) {
     config.onJoin = [](const swimscope::Member& member) {
         std::cout << member.name << " joined" << std::endl;
     };
-    std::string error;
+    swimscope::Error error;
     const auto cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
-        std::cerr << error << "\n";
+        std::cerr << error.text << "\n";
         return 1;
     }
-    const std::string address = cluster->address();
-    const int port = std::stoi(address.substr(address.rfind(':') + 1)) + 1;
+    const int port = cluster->localMember().port + 1;
     const int server = listenOn(static_cast<std::uint16_t>(port));
     if (server < 0) {
         std::cerr << "cannot listen on port " << port << "\n";

@@ -33,15 +33,19 @@ int main(int argc, char** argv) {
         std::cerr << notice << std::endl;
     };
 
-    std::string error;
+    swimscope::Error error;
     cluster = swimscope::Cluster::create(config, error);
     if (!cluster) {
-        std::cerr << error << "\n";
+        std::cerr << error.text << "\n";
         return 1;
     }
     activeCluster = cluster.get();
     std::signal(SIGINT, [](int) { activeCluster->stop(); });
     std::signal(SIGTERM, [](int) { activeCluster->stop(); });
     cluster->run();
-    cluster->leave();
+    const swimscope::OperationResult result = cluster->leave();
+    if (!result.ok) {
+        std::cerr << result.text << "\n";
+        return 1;
+    }
 }
