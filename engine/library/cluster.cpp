@@ -98,7 +98,7 @@ struct Cluster::Impl {
             }
         };
     }
-    /// Like wrapCallback(), for a send or a broadcast, which is pending until it has a result.
+    /// Like wrapCallback(), for an operation that flush() waits for.
     library::CompletionCallback trackMessage(Callback callback) {
         library::throwIfInVeto();
         return [this, ticket = pending.add(),
@@ -358,11 +358,11 @@ void Cluster::pingAddress(std::string_view address, Callback callback) {
 }
 
 void Cluster::setMeta(std::string_view meta, Callback callback) {
-    m_impl->node().setMeta(std::string(meta), m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().setMeta(std::string(meta), m_impl->trackMessage(std::move(callback)));
 }
 
 void Cluster::setState(std::string_view state, Callback callback) {
-    m_impl->node().setState(std::string(state), m_impl->wrapCallback(std::move(callback)));
+    m_impl->node().setState(std::string(state), m_impl->trackMessage(std::move(callback)));
 }
 
 void Cluster::setAckPayload(std::string_view payload, Callback callback) {
@@ -392,6 +392,7 @@ void Cluster::setGossipVerify(bool incoming, bool outgoing, Callback callback) {
 OperationResult Cluster::leave(std::chrono::nanoseconds timeout) {
     const library::Deadline deadline = makeDeadline(timeout);
     const bool hasLeft = m_impl->node().leave().wait_until(deadline) == std::future_status::ready;
+    m_impl->pending.keepFailures();
     if (OperationResult flushed = m_impl->pending.flush(deadline); !flushed.ok) {
         return flushed;
     }

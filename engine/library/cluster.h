@@ -364,7 +364,8 @@ public:
     /// descriptors are exhausted. The node has no peers yet; see waitForJoin().
     static std::unique_ptr<Cluster> create(Config config, Error& error);
     /// Shuts down without leaving, so peers will mark this node as dead. Call leave() first for a
-    /// graceful exit. Unsent messages are discarded, and pending callbacks are not invoked.
+    /// graceful exit. Discards unsent messages, and received ones that dispatch() has not handled.
+    /// Pending callbacks are not invoked.
     ~Cluster();
 
     std::string name() const;
@@ -413,8 +414,8 @@ public:
     void broadcastNamed(std::string_view name, std::string_view bytes, Callback callback = {});
     /// Sends up to 20 MiB to the named member over a new TCP connection. Completes when the member
     /// closes the connection within the TCP timeout. The protocol has no acknowledgment, so a
-    /// member with a shorter timeout may not have read the data. As in memberlist, the receiver
-    /// discards an empty message. The message is compressed on the calling thread, which takes up
+    /// member with a shorter timeout may not have read the data. An empty message fails, because
+    /// memberlist discards it. The message is compressed on the calling thread, which takes up
     /// to 10 ms per megabyte.
     ///
     /// At most 256 messages are in progress, and 16 per member, so they may arrive out of order.
@@ -438,10 +439,11 @@ public:
     void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
     /// Like sendBestEffort(), but to "IP:PORT", which need not belong to a member.
     void sendToAddress(std::string_view address, std::string_view bytes, Callback callback = {});
-    /// Blocks until all earlier sends and broadcasts have completed, for at most `timeout`. Fails
-    /// with ErrorCode::Timeout if some are still pending, as broadcasts are while there are no
-    /// peers. Also fails if any has failed since the previous call, with the code of the first.
-    /// Needs no thread in run(), and calls no handler or callback.
+    /// Blocks until all earlier sends, broadcasts and calls of setMeta() and setState() have
+    /// completed, for at most `timeout`. Fails with ErrorCode::Timeout if some are still pending,
+    /// as broadcasts are while there are no peers. Also fails if any has failed since the previous
+    /// call, with the code of the first. Needs no thread in run(), and calls no handler or
+    /// callback.
     [[nodiscard]] OperationResult flush(
         std::chrono::nanoseconds timeout = std::chrono::seconds(30));
 
@@ -472,10 +474,12 @@ public:
     void setGossipVerify(bool incoming, bool outgoing, Callback callback = {});
 
     /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
-    /// limit; peers do not acknowledge it. Then calls flush() for the rest of `timeout`, and
-    /// returns its failure, so a successful leave has left no message unsent. Broadcasts fail at
-    /// once if there are no peers. Concurrent and repeated calls wait for the same leave. To rejoin
-    /// afterward, create a new Cluster.
+    /// limit; peers do not acknowledge it. Then waits like flush() for the rest of `timeout`. Fails
+    /// if a message is still pending, or has failed and no call of flush() has returned that.
+    /// Broadcasts fail at once if there are no peers. Concurrent and repeated calls wait for the
+    /// same leave. To rejoin afterward, create a new Cluster.
+    ///
+    /// Call dispatch() afterward to handle the messages that have arrived in the meantime.
     OperationResult leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 
     /// Blocks and dispatches handlers on the calling thread until stop() is called.

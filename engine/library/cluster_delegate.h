@@ -28,7 +28,10 @@ struct ClusterDelegate final : swim::Delegate {
     bool hasBroadcasts() const override { return !queue.empty(); }
     void broadcasts(std::size_t overhead, std::size_t limit,
                     std::vector<base::Bytes>& out) override {
-        queue.take(overhead, limit, transmitLimit, out);
+        // Gossip also goes to dead members, which would use up all transmissions.
+        if (hasPeers) {
+            queue.take(overhead, limit, transmitLimit, out);
+        }
     }
 
     std::string meta;
@@ -37,6 +40,8 @@ struct ClusterDelegate final : swim::Delegate {
     UserBroadcasts queue;
     /// Number of transmissions of a broadcast at the current cluster size.
     std::uint32_t transmitLimit = 1;
+    /// True if another member is alive or suspect.
+    bool hasPeers = false;
     /// State of the push/pull that the node's current input has completed. The owner takes it.
     std::string remoteState;
 };

@@ -8,12 +8,6 @@
 
 namespace swimscope::library {
 
-bool hasLivePeer(const swim::Node& node) {
-    const std::optional<swim::Member> local = node.find(node.options().name);
-    const bool isLocalNodeLive = local && wire::isLiveState(local->state);
-    return node.liveCount() > (isLocalNodeLive ? 1U : 0U);
-}
-
 Joiner::Joiner(const Config& config, net::Loop& loop, const swim::Node& node, Inbox& inbox,
                const base::Endpoint& bound, SeedDialer::Submit submit)
     : m_config(config),

@@ -15,9 +15,6 @@
 
 namespace swimscope::library {
 
-/// Returns true if a node other than the local one is alive or suspect.
-bool hasLivePeer(const swim::Node& node);
-
 /// Joins Config::seeds, and derives the JoinState of the local node.
 ///
 /// A *search* starts with the node, and again whenever the last peer has gone. It dials each seed

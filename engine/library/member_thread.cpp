@@ -25,6 +25,15 @@ std::uint64_t randomSeed() {
     return std::uint64_t{device()} << 32 | device();
 }
 
+bool hasLivePeer(const swim::Node& node) {
+    if (!node.hasLeft()) {
+        return node.liveCount() > 1;
+    }
+    // A node whose name is taken leaves without changing its own entry.
+    const std::optional<swim::Member> local = node.find(node.options().name);
+    return node.liveCount() > (local && wire::isLiveState(local->state) ? 1U : 0U);
+}
+
 swim::Command makeKeyCommand(KeyChange change, const base::Bytes& key) {
     switch (change) {
         case KeyChange::Add:
@@ -189,7 +198,12 @@ void MemberThread::send(std::vector<Recipient> recipients, base::BytesView paylo
                                                     : swim::ReliableMessage(base::toBytes(content));
     m_loop.post(
         [this, recipients = std::move(recipients), message, size = payload.size()]() mutable {
-            const base::Status status = m_node->payloadLimits().check(size, /*isReliable=*/true);
+            base::Status status = m_node->payloadLimits().check(size, /*isReliable=*/true);
+            if (size == 0) {
+                status = base::Error{
+                    base::verbatim("Cannot send an empty message: the receiver would discard it"),
+                    base::ErrorCode::InvalidArgument};
+            }
             for (Recipient& recipient : recipients) {
                 if (status) {
                     m_sends.add({{std::move(recipient.name), message, recipient.address},
@@ -347,7 +361,8 @@ void MemberThread::drain() {
         }
     } while (!events.empty());
     m_joiner->update();
-    if (m_node->hasLeft() && !hasLivePeer(*m_node) && !m_delegate.queue.empty()) {
+    m_delegate.hasPeers = hasLivePeer(*m_node);
+    if (m_node->hasLeft() && !m_delegate.hasPeers && !m_delegate.queue.empty()) {
         m_delegate.queue.failAll(
             makeFailure(base::ErrorCode::HasLeft,
                         "Cannot broadcast: the local node has left and has no peers"));

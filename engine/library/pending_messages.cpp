@@ -2,7 +2,6 @@
 
 #include <iterator>
 #include <string>
-#include <utility>
 
 namespace swimscope::library {
 
@@ -42,11 +41,20 @@ OperationResult PendingMessages::flush(Deadline deadline) {
                         " still pending",
                 .code = ErrorCode::Timeout};
     }
-    if (const std::size_t count = std::exchange(m_failureCount, 0); count > 0) {
+    const std::size_t count = m_failureCount;
+    if (!m_keepsFailures) {
+        m_failureCount = 0;
+    }
+    if (count > 0) {
         return {.text = formatMessageCount(count) + " failed. First error: " + m_firstFailure.text,
                 .code = m_firstFailure.code};
     }
     return {.ok = true, .text = "No message is pending"};
+}
+
+void PendingMessages::keepFailures() {
+    const std::lock_guard lock(m_mutex);
+    m_keepsFailures = true;
 }
 
 }  // namespace swimscope::library

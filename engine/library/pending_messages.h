@@ -23,6 +23,8 @@ public:
     /// Implements Cluster::flush(). Later messages do not prolong the wait, because a node that
     /// relays messages may always have some.
     OperationResult flush(Deadline deadline);
+    /// Makes each later flush() return all failures, so that every call of Cluster::leave() agrees.
+    void keepFailures();
 
 private:
     std::mutex m_mutex;
@@ -31,6 +33,7 @@ private:
     std::set<Ticket> m_pending;
     std::size_t m_failureCount = 0;
     OperationResult m_firstFailure;
+    bool m_keepsFailures = false;
 };
 
 }  // namespace swimscope::library

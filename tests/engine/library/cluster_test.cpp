@@ -366,6 +366,8 @@ TEST(Cluster, EveryLostMessageIsReportedWithoutACallback) {
     const std::vector<std::function<void()>> calls{
         [&] { a->send("missing", "x"); },
         [&] { a->sendToMembers({"missing"}, "x"); },
+        [&] { a->send("a", ""); },
+        [&] { a->setMeta(std::string(513, 'x')); },
         [&] { a->sendToPeers("x"); },
         [&] { a->sendReliableToAddress(test::closedAddress(1), "x"); },
         [&] { a->sendReliableToAddress("host", "x"); },
@@ -384,6 +386,24 @@ TEST(Cluster, EveryLostMessageIsReportedWithoutACallback) {
     a->broadcast("waits for a peer");
     EXPECT_EQ(a->flush(10ms).code, ErrorCode::Timeout);
     EXPECT_EQ(a->leave(2min).code, ErrorCode::HasLeft);
+    EXPECT_EQ(a->leave(2min).code, ErrorCode::HasLeft);
+}
+
+TEST(Cluster, BroadcastIsNotSpentOnADeadPeer) {
+    Config config = TestNode::makeConfig("a");
+    config.probeInterval = 200ms;
+    config.probeTimeout = 100ms;
+    config.gossipInterval = 10ms;
+    config.gossipToTheDeadTime = 10min;
+    TestNode a(config);
+    TestNode crashed("crashed", {a->address()});
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.joined.size() == 2; }));
+    crashed.cluster.reset();
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return a.departed.size() == 1; }));
+    a->broadcast("kept");
+    EXPECT_EQ(a->flush(500ms).code, ErrorCode::Timeout);
+    TestNode late("late", {a->address()});
+    EXPECT_TRUE(dispatchUntil({&late}, [&] { return !late.messages.empty(); }));
 }
 
 TEST(Cluster, SendToPeersHasOneResultWithTheFirstFailure) {

@@ -44,6 +44,8 @@ int main(int argc, char** argv) {
     std::signal(SIGTERM, [](int) { activeCluster->stop(); });
     cluster->run();
     const swimscope::OperationResult result = cluster->leave();
+    // Handles the messages that have arrived since run() returned.
+    cluster->dispatch();
     if (!result.ok) {
         std::cerr << result.text << "\n";
         return 1;
