@@ -79,7 +79,7 @@ base::Status PlainProtocol::setTags(Tags tags) {
     }
     auto meta = encodeTags(tags, m_metaFormat);
     if (!meta) {
-        return base::Error{meta.error()};
+        return meta.failure();
     }
     if (meta->size() > kMaxMetaBytes) {
         return base::Error{

@@ -55,7 +55,7 @@ Result<AllowList> AllowList::parse(std::span<const std::string> blocks) {
     for (const std::string& text : blocks) {
         auto block = Cidr::parse(text);
         if (!block) {
-            return Error{block.error()};
+            return block.failure();
         }
         list.m_blocks.push_back(*block);
     }

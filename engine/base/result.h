@@ -31,11 +31,28 @@ enum class ErrorCode : std::uint8_t {
     Rejected,
     /// The delegate protocol versions of two nodes do not overlap.
     DelegateVersion,
+    /// A file is damaged, or has another format or an unsupported version.
+    InvalidContent,
+    /// Another session is writing the file.
+    Locked,
+};
+
+/// The text of an Error. Its own type keeps it from becoming a new Error without the code.
+class ErrorText : public LocalizedText {
+public:
+    ErrorText() = default;
+    explicit ErrorText(LocalizedText text) : LocalizedText(std::move(text)) {}
 };
 
 /// A failure, described by one human-readable sentence.
 struct Error {
-    LocalizedText text;
+    Error() = default;
+    Error(LocalizedText description, ErrorCode cause = ErrorCode::Other)
+        : text(std::move(description)), code(cause) {}
+    /// Deleted because it would drop the code. Forward a failure with `return result.failure();`.
+    Error(const ErrorText&) = delete;
+
+    ErrorText text;
     ErrorCode code = ErrorCode::Other;
 };
 
@@ -53,7 +70,7 @@ public:
     const T* operator->() const { return &std::get<0>(m_state); }
     T* operator->() { return &std::get<0>(m_state); }
     /// Returns the error message. Valid only if there is no value.
-    const LocalizedText& error() const { return std::get<1>(m_state).text; }
+    const ErrorText& error() const { return std::get<1>(m_state).text; }
     /// Returns the error with its code. Valid only after a failure.
     const Error& failure() const { return std::get<1>(m_state); }
 
@@ -69,7 +86,7 @@ public:
 
     explicit operator bool() const { return !m_error.has_value(); }
     /// Returns the error message. Valid only on failure.
-    const LocalizedText& error() const { return m_error->text; }
+    const ErrorText& error() const { return m_error->text; }
     /// Returns the error with its code. Valid only after a failure.
     const Error& failure() const { return *m_error; }
 

@@ -88,7 +88,7 @@ Course::Response Course::dispatch(const json::Value& request) {
         return drawExperiment(request);
     }
     if (const base::Status status = control(request); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return makeObject();
 }
@@ -214,7 +214,7 @@ base::Result<lab::Lesson> Course::loadLesson(const json::Value& request) const {
         return rejectRequest(request);
     }
     auto lesson = lab::readLesson(m_lessonSources[index]);
-    const base::Status status = lesson ? lab::stageLesson(*lesson) : base::Error{lesson.error()};
+    const base::Status status = lesson ? lab::stageLesson(*lesson) : lesson.failure();
     if (!status) {
         return base::Error{phrase("Cannot open lesson: {0}", status.error())};
     }
@@ -224,7 +224,7 @@ base::Result<lab::Lesson> Course::loadLesson(const json::Value& request) const {
 Course::Response Course::hashLesson(const json::Value& request) const {
     const auto lesson = loadLesson(request);
     if (!lesson) {
-        return base::Error{lesson.error()};
+        return lesson.failure();
     }
     lab::Run run(*lesson, lesson->script.cluster.protocol);
     run.advance(base::Instant(lesson->script.duration));
@@ -234,7 +234,7 @@ Course::Response Course::hashLesson(const json::Value& request) const {
 
 base::Status Course::open(base::Result<lab::Lesson> lesson) {
     if (!lesson) {
-        return base::Error{lesson.error()};
+        return lesson.failure();
     }
     m_player.openLesson(*std::move(lesson));
     return {};
@@ -259,7 +259,7 @@ base::Status Course::startExperiment(const json::Value& request) {
     }
     const auto freeLab = lab::makeFreeLab(readSettings(request));
     if (!freeLab) {
-        return base::Error{freeLab.error()};
+        return freeLab.failure();
     }
     m_experiment.emplace(lab::kExperimentKinds[index], freeLab->script.cluster);
     return {};

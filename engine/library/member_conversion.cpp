@@ -64,6 +64,8 @@ ErrorCode toPublicCode(base::ErrorCode code) {
             return ErrorCode::Rejected;
         case base::ErrorCode::DelegateVersion:
             return ErrorCode::IncompatibleVersion;
+        case base::ErrorCode::InvalidContent:
+        case base::ErrorCode::Locked:
         case base::ErrorCode::Other:
             break;
     }

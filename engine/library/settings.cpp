@@ -57,7 +57,7 @@ base::Status parseSeeds(const Config& config, Settings& settings) {
     for (const std::string& text : config.seeds) {
         const auto seed = parseSeed(text, kDefaultPort);
         if (!seed) {
-            return base::Error{seed.error()};
+            return seed.failure();
         }
         if (!settings.routeHint) {
             settings.routeHint = seed->ip;
@@ -78,13 +78,13 @@ base::Status parseSecurity(const Config& config, Settings& settings) {
     for (const std::string& text : config.keys) {
         auto read = base::parseKeys(text);
         if (!read) {
-            return base::Error{read.error()};
+            return read.failure();
         }
         keys.insert(keys.end(), read->begin(), read->end());
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
-        return base::Error{ring.error()};
+        return ring.failure();
     }
     settings.security.keyring = *std::move(ring);
     return {};
@@ -204,13 +204,13 @@ base::Result<Settings> parseConfig(const Config& config) {
     installVetoes(config, settings.options);
     for (const auto read : {parseAddresses, parseSeeds, parseSecurity, parseIntervals}) {
         if (const base::Status status = read(config, settings); !status) {
-            return base::Error{status.error()};
+            return status.failure();
         }
     }
     for (const base::Status& status :
          {checkMeta(config.meta), checkState(config.state), checkAckPayload(config.ackPayload)}) {
         if (!status) {
-            return base::Error{status.error()};
+            return status.failure();
         }
     }
     return settings;

@@ -105,7 +105,7 @@ base::Result<Output> openOutput(const Options& options) {
     const auto sink =
         output.isStderr ? spdlog::sink_ptr(std::make_shared<StderrSink>()) : openFile(options.file);
     if (!sink) {
-        return base::Error{sink.error()};
+        return sink.failure();
     }
     output.thread = std::make_shared<spdlog::details::thread_pool>(kQueuedLines, 1);
     output.logger = std::make_shared<spdlog::async_logger>(
@@ -141,7 +141,7 @@ void replaceOutput(Output output) {
 base::Status configure(const Options& options) {
     auto output = openOutput(options);
     if (!output) {
-        return base::Error{output.error()};
+        return output.failure();
     }
     [[maybe_unused]] static const int registered = std::atexit([] { replaceOutput({}); });
     processLog().threshold = options.verbosity >= 2 ? Level::Debug : Level::Info;

@@ -104,7 +104,7 @@ base::Status GivenSettings::addAgentConfig(const std::string& path) {
     auto description = session::readAgentConfig(
         path, isRemote ? session::AgentHost{} : session::describeThisHost());
     if (!description) {
-        return base::Error{description.error()};
+        return description.failure();
     }
     agent = *std::move(description);
     if (base::Status status = addAgentSeeds(*this, *agent); !status) {
@@ -132,7 +132,7 @@ base::Status GivenSettings::applyTo(session::LiveSettings& settings) const {
     }
     const auto keys = session::readKeySources({}, environmentKeys);
     if (!keys) {
-        return base::Error{keys.error()};
+        return keys.failure();
     }
     if (session::findSetting("keys")->appliesTo(settings.source)) {
         settings.keys.insert(settings.keys.end(), keys->begin(), keys->end());

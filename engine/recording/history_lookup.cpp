@@ -74,7 +74,7 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
     std::vector<HistoryCandidate> candidates;
     for (std::string& path : paths) {
         auto reader = StoreReader::open(path);
-        const auto last = reader ? (*reader)->readConnection() : base::Error{reader.error()};
+        const auto last = reader ? (*reader)->readConnection() : reader.failure();
         if (!last) {
             continue;
         }

@@ -146,7 +146,7 @@ void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
         openInMemory({});
     }
     if (!deleted) {
-        openInMemory(deleted.error().phrase());
+        openInMemory(deleted.failure());
     }
 }
 
@@ -242,7 +242,7 @@ void SessionWriter::followClock(base::WallTime time) {
         m_segment.clear();
         ++m_generation;
     } else if (m_state.isPersistent) {
-        openInMemory(rewound.error().phrase());
+        openInMemory(rewound.failure());
     }
 }
 
@@ -338,8 +338,8 @@ std::optional<events::JournalHistory> SessionWriter::takeJournalHistory() {
     }
     m_journalSource = source;
     const auto reader = StoreReader::open(m_state.location);
-    const auto history = reader ? (*reader)->readJournal(m_journalStart.value_or(m_now))
-                                : base::Error{reader.error()};
+    const auto history =
+        reader ? (*reader)->readJournal(m_journalStart.value_or(m_now)) : reader.failure();
     return history ? *history : events::JournalHistory();
 }
 
@@ -417,12 +417,11 @@ void SessionWriter::openPersistent() {
         m_settings.folder.empty() ? base::Status() : createHistoryFolder(m_settings.folder);
     if (opened) {
         opened = open(m_path);
-        if (!opened && setAside(m_path, opened.error().phrase())) {
+        if (!opened && setAside(m_path, opened.failure())) {
             opened = open(m_path);
         }
     }
-    const bool isLocked =
-        !opened && opened.error().phrase() == storage::makeLockedError(m_path).text.phrase();
+    const bool isLocked = !opened && opened.failure().code == base::ErrorCode::Locked;
     if (isLocked && m_settings.file.empty()) {
         opened = storage::makeSharedHistoryError();
     }
@@ -430,40 +429,42 @@ void SessionWriter::openPersistent() {
         m_state.isPersistent = true;
         m_state.error = {};
     } else if (m_store) {
-        setError(opened.error().phrase());
+        setError(opened.failure());
     } else {
-        openInMemory(opened.error().phrase());
+        openInMemory(opened.failure());
     }
 }
 
-void SessionWriter::openInMemory(base::Phrase error) {
+void SessionWriter::openInMemory(const base::Error& error) {
     m_store.reset();
     m_state.isPersistent = false;
-    setError(std::move(error));
+    setError(error);
     if (const base::Status opened = open(makeMemoryLocation()); !opened) {
-        setError(opened.error().phrase());
+        setError(opened.failure());
     }
 }
 
-void SessionWriter::setError(base::Phrase error) {
-    if (error.empty()) {
+void SessionWriter::setError(const base::Error& error) {
+    if (error.text.empty()) {
         m_nextAttempt = m_now;
+    } else if (error.code == base::ErrorCode::InvalidContent) {
+        // A retry cannot repair the file.
+        m_nextAttempt = base::WallTime::max();
     } else {
-        m_nextAttempt =
-            storage::isContentError(error) ? base::WallTime::max() : m_now + kReopenInterval;
+        m_nextAttempt = m_now + kReopenInterval;
     }
-    m_state.error = std::move(error);
+    m_state.error = error.text.phrase();
 }
 
-bool SessionWriter::setAside(const std::string& path, const base::Phrase& error) {
-    if (!storage::isContentError(error) || !canSetAside(path)) {
+bool SessionWriter::setAside(const std::string& path, const base::Error& error) {
+    if (error.code != base::ErrorCode::InvalidContent || !canSetAside(path)) {
         return false;
     }
     const base::Result<std::string> target = setHistoryAside(path);
     if (target) {
         m_warnings.push_back(base::phrase(
             "The history continues in a new file. The previous file was moved to {0}. {1}", *target,
-            error));
+            error.text));
     }
     return static_cast<bool>(target);
 }
@@ -471,7 +472,7 @@ bool SessionWriter::setAside(const std::string& path, const base::Phrase& error)
 base::Status SessionWriter::open(const std::string& location) {
     auto store = StoreWriter::open(location, m_settings.clusterName, m_settings.includePayloads);
     if (!store) {
-        return base::Error{store.error()};
+        return store.failure();
     }
     (*store)->setExceptions(m_exceptions);
     if (m_settings.isLiveCopy) {
@@ -531,8 +532,8 @@ void SessionWriter::commit() {
         m_state.sizeBytes = m_store->sizeBytes();
     } else {
         const std::string failed = m_location;
-        openInMemory(stored.error().phrase());
-        if (setAside(failed, stored.error().phrase())) {
+        openInMemory(stored.failure());
+        if (setAside(failed, stored.failure())) {
             m_nextAttempt = m_now + kReopenInterval;
         }
     }

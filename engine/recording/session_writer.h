@@ -77,10 +77,10 @@ private:
     /// Moves to the file at `m_path`.
     void openPersistent();
     /// Moves to memory. `error` is the reason, or empty.
-    void openInMemory(base::Phrase error);
-    void setError(base::Phrase error);
+    void openInMemory(const base::Error& error);
+    void setError(const base::Error& error);
     /// Sets the file aside if its contents are the cause of `error`. Returns true on success.
-    bool setAside(const std::string& path, const base::Phrase& error);
+    bool setAside(const std::string& path, const base::Error& error);
     /// Moves to `location`. Keeps the current database on failure.
     base::Status open(const std::string& location);
     /// Copies the part of the current segment that `store` lacks, and commits it.

@@ -313,7 +313,7 @@ base::Result<Config> parseConfig(std::string_view text, const std::string& path,
 base::Result<Config> loadConfig(const std::string& path) {
     const auto text = base::readFile(path, kMaxConfigBytes);
     if (!text) {
-        return base::Error{text.error()};
+        return text.failure();
     }
     return parseConfig(*text, path, ConfigDefaults::fromEnvironment());
 }

@@ -43,11 +43,11 @@ void Service::reload() {
 base::Status Service::applyConfigFile() {
     const auto config = loadConfig(m_configPath);
     if (!config) {
-        return base::Error{config.error()};
+        return config.failure();
     }
     // `systemctl reload` returns the result of `serve --check`, so the same files must fail here.
     if (const auto checked = checkResources(*config); !checked) {
-        return base::Error{checked.error()};
+        return checked.failure();
     }
     return apply(*config);
 }
@@ -56,7 +56,7 @@ base::Status Service::apply(const Config& config) {
     // The steps that can fail come first, so that a failure changes nothing.
     auto attach = openSocket(config.socket == m_socket ? std::string() : config.socket);
     if (!attach) {
-        return base::Error{attach.error()};
+        return attach.failure();
     }
     if (config.listen != m_listen) {
         if (base::Status listening = m_http.listen(config.listen); !listening) {

@@ -78,7 +78,7 @@ public:
         try {
             auto session = std::make_unique<Self>(std::move(settings), std::move(onWake));
             if (const base::Status status = session->start(); !status) {
-                return base::Error{status.error()};
+                return status.failure();
             }
             return std::unique_ptr<Session>(std::move(session));
         } catch (const std::runtime_error& error) {

@@ -40,7 +40,7 @@ base::Status HistoryBridge::Source::open() {
     if (!store) {
         auto opened = StoreReader::open(location, progress);
         if (!opened) {
-            return base::Error{opened.error()};
+            return opened.failure();
         }
         store = *std::move(opened);
     }
@@ -159,14 +159,14 @@ void HistoryBridge::refresh() {
                        lastChange = m_lastChange](StoreReader& store) -> Loaded {
         const auto info = store.readInfo();
         if (!info) {
-            return base::Error{info.error()};
+            return info.failure();
         }
         if (!info->extent || !isOutdated(*outline, *info->extent, lastChange)) {
             return std::pair(*info, outline);
         }
         auto loaded = store.readOutline(*info->extent);
         if (!loaded) {
-            return base::Error{loaded.error()};
+            return loaded.failure();
         }
         return std::pair(*info, std::make_shared<const recording::Summary>(*std::move(loaded)));
     };
@@ -195,12 +195,12 @@ void HistoryBridge::loadSummary() {
         if (isOutdated(*summary, range, lastChange)) {
             auto loaded = store.readSummary(range);
             if (!loaded) {
-                return base::Error{loaded.error()};
+                return loaded.failure();
             }
             summary = std::make_shared<const recording::Summary>(*std::move(loaded));
         }
         auto rtts = node ? store.readNodeRtt(node->wireBytes(), range) : base::Result<Rtts>(Rtts());
-        return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : base::Error{rtts.error()};
+        return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : rtts.failure();
     };
     submit(m_summaryRequest, &HistoryBridge::loadSummary, load, [this, node](Loaded loaded) {
         if (!loaded) {

@@ -57,7 +57,7 @@ public:
             m_worker,
             [source = m_source, job = std::move(job)]() mutable {
                 const base::Status opened = source->open();
-                return opened ? job(*source->store) : Result(base::Error{opened.error()});
+                return opened ? job(*source->store) : Result(opened.failure());
             },
             *context, std::move(done));
     }

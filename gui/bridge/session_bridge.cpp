@@ -51,7 +51,7 @@ void ignoreWakeUp() {}
 base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
     auto mapped = applyConsents(settings);
     if (!mapped) {
-        return base::Error{mapped.error()};
+        return mapped.failure();
     }
     return session::startLive(*std::move(mapped), ignoreWakeUp,
                               {.packets = settings.packets,

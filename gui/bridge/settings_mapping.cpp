@@ -86,7 +86,7 @@ QString checkRecordingFile(const QString& path) {
     }
     const auto store = recording::StoreReader::open(
         QFile::encodeName(QFileInfo(path).absoluteFilePath()).toStdString());
-    const auto info = store ? (*store)->readInfo() : base::Error{store.error()};
+    const auto info = store ? (*store)->readInfo() : store.failure();
     if (!info) {
         return translatePhrase(info.error().phrase());
     }

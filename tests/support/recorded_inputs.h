@@ -18,16 +18,16 @@ inline base::Status analyzeRecordedInputs(
     const std::function<void(const diagnosis::ClusterStatusRef&)>& onStatus) {
     const auto reader = recording::StoreReader::open(path);
     if (!reader) {
-        return base::Error{reader.error()};
+        return reader.failure();
     }
     const auto segments = (*reader)->listSegments();
     if (!segments) {
-        return base::Error{segments.error()};
+        return segments.failure();
     }
     for (const recording::SegmentInfo& segment : *segments) {
         const auto bytes = (*reader)->readSegment(segment.id);
         if (!bytes) {
-            return base::Error{bytes.error()};
+            return bytes.failure();
         }
         recording::SegmentDecoder decoder;
         base::BytesView rest = *bytes;
@@ -42,7 +42,7 @@ inline base::Status analyzeRecordedInputs(
             }
         }
         if (!next) {
-            return base::Error{next.error()};
+            return next.failure();
         }
     }
     return {};

@@ -46,7 +46,7 @@ public:
                                      .tunePoller = withSeededNonces(context.tunePoller),
                                      .tuneNode = withSeededNonces(context.tuneNode)});
         if (!config) {
-            return base::Error{config.error()};
+            return config.failure();
         }
         config->isRemote = isRemote;
         m_engine = std::make_unique<LiveEngine>(now(), *std::move(config), *this);

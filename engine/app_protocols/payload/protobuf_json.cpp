@@ -341,7 +341,7 @@ base::Status appendWireField(base::Bytes& out, const FieldKey& key, const json::
     }
     const base::Result<base::Bytes> content = encodeFieldContent(key, value, current);
     if (!content) {
-        return base::Error{content.error()};
+        return content.failure();
     }
     appendWireVarint(out, key.number << 3 | LengthDelimited);
     appendWithLength(out, *content);
@@ -380,7 +380,7 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message,
         for (const json::Value& value :
              isRepeated ? std::span(field.children) : std::span(&field, 1)) {
             if (const base::Status status = appendWireField(out, *key, value, current); !status) {
-                return base::Error{status.error()};
+                return status.failure();
             }
         }
     }
@@ -395,7 +395,7 @@ base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::V
     for (const json::Value& element : value.children) {
         const base::Result<base::Bytes> message = encodeProtobufMessage(element, current);
         if (!message) {
-            return base::Error{message.error()};
+            return message.failure();
         }
         appendWithLength(out, *message);
     }

@@ -69,11 +69,11 @@ std::string formatRange(TimeRange range) {
 
 base::Result<OpenRecording> openRecording(const std::string& file) {
     auto store = recording::StoreReader::open(file);
-    auto info = store ? (*store)->readInfo() : base::Error{store.error()};
-    auto outline = info ? (*store)->readOutline(info->extent.value_or(TimeRange{}))
-                        : base::Error{info.error()};
+    auto info = store ? (*store)->readInfo() : store.failure();
+    auto outline =
+        info ? (*store)->readOutline(info->extent.value_or(TimeRange{})) : info.failure();
     if (!outline) {
-        return base::Error{outline.error()};
+        return outline.failure();
     }
     if (outline->observed.empty()) {
         return makeError("Cannot read " + file + ": the recording is empty");
@@ -227,9 +227,9 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
                            const Stdio& stdio, OutputWriter& output) {
     const auto time = findObservedTime(source, options.at->resolve(source.extent()));
     recording::Replayer replayer(*source.store);
-    const auto step = time ? replayer.seek(*time) : base::Error{time.error()};
+    const auto step = time ? replayer.seek(*time) : time.failure();
     if (!step) {
-        return base::Error{step.error()};
+        return step.failure();
     }
     if (!step->damage.empty()) {
         return base::Error{step->damage};
@@ -255,7 +255,7 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
                                  OutputWriter& output) {
     const auto segments = source.store->listSegments();
     if (!segments) {
-        return base::Error{segments.error()};
+        return segments.failure();
     }
     recording::Replayer replayer(*source.store);
     RecordingPlayback playback(source, options, detectTextStyle(output.descriptor));
@@ -290,7 +290,7 @@ base::Status writeReport(const OpenRecording& source, const ReportOptions& optio
     const auto summary =
         source.store->readSummary({std::max(from, extent.from), std::min(until, extent.until)});
     if (!summary) {
-        return base::Error{summary.error()};
+        return summary.failure();
     }
     const std::string html = recording::renderReport(source.info, *summary);
     if (!options.output.empty()) {
@@ -305,7 +305,7 @@ template <typename Work>
 int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
     OutputWriter output{stdio.output};
     const auto source = openRecording(file);
-    const base::Status done = source ? work(*source, output) : base::Error{source.error()};
+    const base::Status done = source ? work(*source, output) : source.failure();
     if (!done) {
         const bool isOtherFile =
             done.error().phrase() == recording::storage::makeNotRecordingError(file).text.phrase();

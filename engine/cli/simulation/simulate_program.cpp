@@ -40,7 +40,7 @@ base::Result<lab::Lesson> loadScript(const SimulateOptions& options) {
     }
     const auto text = base::readTextFile(options.script, lab::kMaxFileBytes);
     if (!text) {
-        return base::Error{text.error()};
+        return text.failure();
     }
     auto lesson = lab::readLesson(*text, {options.nodes, options.seed});
     if (!lesson) {
@@ -120,7 +120,7 @@ int runScript(const SimulateOptions& options, int output, int errors) {
 base::Result<lab::SavedRun> loadSavedRun(const std::string& path) {
     const auto text = base::readTextFile(path, lab::kMaxFileBytes);
     if (!text) {
-        return base::Error{text.error()};
+        return text.failure();
     }
     auto run = lab::readRun(*text);
     if (!run) {

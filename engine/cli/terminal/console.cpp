@@ -45,7 +45,7 @@ base::Result<PayloadOptions> takeOptions(ConsoleArguments& arguments,
         if (name != std::end(PayloadOptions::kNames)) {
             const std::string value = arguments.empty() ? std::string() : arguments.takeNext();
             if (const base::Status status = options.set(*name, value); !status) {
-                return base::Error{status.error()};
+                return status.failure();
             }
         } else if (!takeOther()) {
             return makeOptionError(arguments);
@@ -70,7 +70,7 @@ ParseResult finishWithPayload(ConsoleArguments& arguments, const PayloadOptions&
     if (!arguments.empty()) {
         auto encoded = options.encode(arguments.takeRestOfLine());
         if (!encoded) {
-            return base::Error{encoded.error()};
+            return encoded.failure();
         }
         payload = *std::move(encoded);
     }
@@ -130,7 +130,7 @@ ParseResult parseSend(ConsoleArguments& arguments) {
                takeFlag(arguments, "--envelope", send.envelope);
     });
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     if (arguments.remaining() < 2) {
         return base::Error{base::phrase("Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT")};
@@ -147,7 +147,7 @@ ParseResult parseBroadcast(ConsoleArguments& arguments) {
                takeFlag(arguments, "--no-envelope", broadcast.envelope, false);
     });
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     if (arguments.empty()) {
         return base::Error{
@@ -161,7 +161,7 @@ ParseResult parseEvent(ConsoleArguments& arguments) {
     const auto options =
         takeOptions(arguments, [&] { return takeFlag(arguments, "--coalesce", event.coalesce); });
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     if (arguments.empty()) {
         return base::Error{base::phrase("Usage: event [--coalesce] [ENCODING] NAME [PAYLOAD]")};
@@ -203,7 +203,7 @@ ParseResult parseQuery(ConsoleArguments& arguments) {
         return false;
     });
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     if (!isValid || arguments.empty()) {
         return base::Error{base::phrase(
@@ -244,7 +244,7 @@ ParseResult parseMeta(ConsoleArguments& arguments) {
     const auto options =
         takeOptions(arguments, [&] { return takeFlag(arguments, "--yes", set.confirmed); });
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     return finishWithPayload(arguments, *options, set, set.meta);
 }
@@ -306,7 +306,7 @@ ParseResult parseKeys(ConsoleArguments& arguments) {
     keys.action = action->second;
     auto read = base::parseKeys(arguments.takeNext());
     if (!read) {
-        return base::Error{read.error()};
+        return read.failure();
     }
     keys.key = std::move(read->front());
     return toConsoleLine(std::move(keys));
@@ -531,7 +531,7 @@ std::vector<std::string> commandOptions(std::string_view command) {
 base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
     auto tokens = tokenize(text);
     if (!tokens) {
-        return base::Error{tokens.error()};
+        return tokens.failure();
     }
     if (tokens->empty()) {
         return base::Error{base::phrase("No command entered. Run \"help\" to list the commands.")};

@@ -275,7 +275,7 @@ base::Result<Lesson> readLesson(std::string_view text, const sim::ScriptOverride
     LessonParser parser(lesson);
     auto script = sim::readScript(text, overrides, std::bind_front(&LessonParser::read, &parser));
     if (!script) {
-        return base::Error{script.error()};
+        return script.failure();
     }
     lesson.source = text;
     lesson.overrides = overrides;

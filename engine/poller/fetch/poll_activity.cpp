@@ -49,9 +49,9 @@ io::Task<HostAddresses> resolveHost(PollerContext& context, const base::Seed& se
         co_return addresses;
     }
     const base::LocalizedText& reason = lookup.error->reason;
-    base::Error error;
-    error.text = reason.empty() ? base::phrase("the host name did not resolve to an address")
-                                : base::phrase("DNS lookup failed: {0}", reason);
+    const base::Error error{reason.empty()
+                                ? base::phrase("the host name did not resolve to an address")
+                                : base::phrase("DNS lookup failed: {0}", reason)};
     co_return error;
 }
 

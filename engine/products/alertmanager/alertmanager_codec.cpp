@@ -47,7 +47,7 @@ base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t lim
         return records.size() < limit;
     });
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return records;
 }

@@ -140,7 +140,7 @@ base::Status writeExport(Database& source, Database target, TimeRange range,
         const base::Status copied = source.transact(
             [&] { copyRange(source, target, range, percent); }, kMaxReadBytes + 4 * sourceBytes);
         if (!copied) {
-            target.fail({copied.error()});
+            target.fail(copied.failure());
         }
     });
 }

@@ -22,19 +22,23 @@ base::Error makeReadError(const std::string& path, std::error_code error) {
 }
 
 base::Error makeNotRecordingError(const std::string& path) {
-    return {base::phrase("Cannot open {0}: the file is not a Swimscope recording", path)};
+    return {base::phrase("Cannot open {0}: the file is not a Swimscope recording", path),
+            base::ErrorCode::InvalidContent};
 }
 
 base::Error makeNewerVersionError(const std::string& path) {
-    return {base::phrase("Cannot open {0}: the file requires a newer version of Swimscope", path)};
+    return {base::phrase("Cannot open {0}: the file requires a newer version of Swimscope", path),
+            base::ErrorCode::InvalidContent};
 }
 
 base::Error makeOlderVersionError(const std::string& path) {
-    return {base::phrase("Cannot open {0}: the file requires an older version of Swimscope", path)};
+    return {base::phrase("Cannot open {0}: the file requires an older version of Swimscope", path),
+            base::ErrorCode::InvalidContent};
 }
 
 base::Error makeDamagedError(const std::string& path) {
-    return {base::phrase("Cannot read {0}: the file is damaged", path)};
+    return {base::phrase("Cannot read {0}: the file is damaged", path),
+            base::ErrorCode::InvalidContent};
 }
 
 base::Error makeCanceledError() {
@@ -42,18 +46,12 @@ base::Error makeCanceledError() {
 }
 
 base::Error makeLockedError(const std::string& path) {
-    return {base::phrase("Cannot write {0}: another Swimscope session is recording to it", path)};
+    return {base::phrase("Cannot write {0}: another Swimscope session is recording to it", path),
+            base::ErrorCode::Locked};
 }
 
 base::Error makeSharedHistoryError() {
     return {base::phrase("Another Swimscope session is saving the history of this cluster.")};
-}
-
-bool isContentError(const base::Phrase& error) {
-    return std::ranges::any_of(
-        std::array{makeNotRecordingError, makeNewerVersionError, makeOlderVersionError,
-                   makeDamagedError},
-        [&](auto make) { return std::string_view(error.key()) == make({}).text.phrase().key(); });
 }
 
 base::Status lockDatabase(platform::FileLock& lock, const std::string& path) {

@@ -20,8 +20,6 @@ base::Error makeCanceledError();
 base::Error makeLockedError(const std::string& path);
 /// Replaces makeLockedError() for a history whose file the user has not named.
 base::Error makeSharedHistoryError();
-/// Returns true for the errors that describe the contents of a file, which a retry cannot fix.
-bool isContentError(const base::Phrase& error);
 
 /// Acquires the lock that permits writing, replacing or deleting the database at `path`.
 base::Status lockDatabase(platform::FileLock& lock, const std::string& path);

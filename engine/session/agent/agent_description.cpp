@@ -46,7 +46,7 @@ public:
     base::Status merge(const std::string& text) {
         auto parsed = parseConfigFile(text);
         if (!parsed) {
-            return base::Error{parsed.error()};
+            return parsed.failure();
         }
         m_syntax = parsed->syntax;
         Values file;
@@ -540,7 +540,7 @@ base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& 
     AgentConfigReader reader(host);
     for (const std::string& text : files) {
         if (const base::Status status = reader.merge(text); !status) {
-            return base::Error{status.error()};
+            return status.failure();
         }
     }
     return reader.read();
@@ -549,14 +549,14 @@ base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& 
 base::Result<AgentDescription> readAgentConfig(const std::string& path, const AgentHost& host) {
     const auto files = listAgentFiles(path);
     if (!files) {
-        return base::Error{files.error()};
+        return files.failure();
     }
     AgentConfigReader reader(host);
     std::size_t size = 0;
     for (const std::string& file : *files) {
         const auto text = base::readFile(file, kMaxAgentConfigBytes);
         if (!text) {
-            return base::Error{text.error()};
+            return text.failure();
         }
         size += text->size();
         if (size > kMaxAgentConfigBytes) {

@@ -278,7 +278,7 @@ base::Result<std::unique_ptr<DemoCluster>> DemoCluster::start(const LiveSettings
     try {
         auto network = std::make_unique<DemoNetwork>(settings);
         if (const base::Status status = network->startHosts(); !status) {
-            return base::Error{status.error()};
+            return status.failure();
         }
         network->thread =
             platform::startThreadWithoutSignals([loop = &network->loop] { loop->run(); });

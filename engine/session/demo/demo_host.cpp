@@ -63,13 +63,13 @@ base::Status DemoHost::start(base::Endpoint address) {
     m_portHolder.reset();
     auto sockets = net::Sockets::bind(m_loop, address);
     if (!sockets) {
-        return base::Error{sockets.error()};
+        return sockets.failure();
     }
     m_address = (*sockets)->localEndpoint();
     ++m_startCount;
     auto node = makeNode();
     if (!node) {
-        return base::Error{node.error()};
+        return node.failure();
     }
     m_state = DemoNode::State::Running;
     m_process = std::make_unique<Process>(*this, *std::move(node), *std::move(sockets));
@@ -83,7 +83,7 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
     const LiveSettings& settings = m_config.settings;
     auto security = makeSecurity(settings.keys, settings.label);
     if (!security) {
-        return base::Error{security.error()};
+        return security.failure();
     }
     LiveSettings nodeSettings;
     nodeSettings.source = DemoSource{};

@@ -21,7 +21,7 @@ base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::readPipe(const std::stri
     const base::Status status = traffic->startReader(
         [path, self = traffic.get()] { return capture::readPcap(path, *self); });
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return traffic;
 }
@@ -35,7 +35,7 @@ base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::startTcpdump(
             return runTcpdump(addresses, *self);
         });
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return traffic;
 }

@@ -194,7 +194,7 @@ base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
     std::span<const base::Endpoint> listen) {
     auto sockets = net::Sockets::bind(m_loop, listen);
     if (!sockets) {
-        return base::Error{sockets.error()};
+        return sockets.failure();
     }
     return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
         m_loop, *std::move(sockets), m_resolvConf, m_packets, m_engine,

@@ -64,7 +64,7 @@ base::Status PeerCapture::start() {
     }
     auto traffic = m_environment.startCapture({filter.begin(), filter.end()});
     if (!traffic) {
-        return base::Error{traffic.error()};
+        return traffic.failure();
     }
     m_traffic = *std::move(traffic);
     m_facts = {.filter = std::move(filter)};

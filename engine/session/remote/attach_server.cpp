@@ -28,15 +28,15 @@ base::Result<std::ifstream> exportHistory(const std::string& database, base::Dur
         return std::ifstream();
     }
     const auto reader = recording::StoreReader::open(database);
-    const auto info = reader ? (*reader)->readInfo() : base::Error{reader.error()};
+    const auto info = reader ? (*reader)->readInfo() : reader.failure();
     if (!info || !info->extent) {
-        return info ? base::Result<std::ifstream>(std::ifstream()) : base::Error{info.error()};
+        return info ? base::Result<std::ifstream>(std::ifstream()) : info.failure();
     }
     const base::WallTime until = info->extent->until;
     const TemporaryRecording file;
     const base::Status status = (*reader)->exportRange({until - period, until}, file.path());
     return status ? base::Result<std::ifstream>(std::ifstream(file.path(), std::ios::binary))
-                  : base::Error{status.error()};
+                  : status.failure();
 }
 
 /// One client of an AttachServer.

@@ -57,9 +57,9 @@ base::Status HistoryDownload::import(const std::string& path) {
             base::phrase("Cannot write to the temporary folder: {0}", m_writeError.message())};
     }
     const auto reader = recording::StoreReader::open(m_file.path());
-    const auto info = reader ? (*reader)->readInfo() : base::Error{reader.error()};
+    const auto info = reader ? (*reader)->readInfo() : reader.failure();
     if (!info) {
-        return base::Error{info.error()};
+        return info.failure();
     }
     return info->extent ? (*reader)->exportRange(*info->extent, path) : base::Status();
 }

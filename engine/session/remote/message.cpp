@@ -87,7 +87,7 @@ base::Result<std::optional<Message>> StreamParser::takeMessage() {
     m_offset += kLengthBytes + length;
     auto message = decodeFrame(base::asText(bytes.subspan(kLengthBytes, length)));
     if (!message) {
-        return base::Error{message.error()};
+        return message.failure();
     }
     return std::optional(*std::move(message));
 }

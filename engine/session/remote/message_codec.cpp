@@ -443,7 +443,7 @@ void map(Mapper& mapper, Repeated<pb::Setting>& pb, LiveSettings& value) {
     // The settings are those of a remote session, but the receiver runs the engine itself.
     value.source = ViaSource{};
     if (const base::Status status = applySettings(values, SettingRoute::Remote, value); !status) {
-        mapper.error = base::Error{status.error()};
+        mapper.error = status.failure();
     }
     value.source = DirectSource{};
 }

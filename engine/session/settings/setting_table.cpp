@@ -349,7 +349,7 @@ Codec bindKube() {
     codec.parse = [select = codec.parse](const SettingValue& texts, Name name,
                                          LiveSettings& settings) -> base::Status {
         if (const auto target = remote::parseKubeTarget(texts.front()); !target) {
-            return base::Error{target.error()};
+            return target.failure();
         }
         return select(texts, name, settings);
     };
@@ -452,7 +452,7 @@ Codec bindKeys() {
     const auto parse = [](const SettingValue& texts, Name, LiveSettings& settings) -> base::Status {
         auto keys = readKeySources({texts, std::nullopt}, std::nullopt);
         if (!keys) {
-            return base::Error{keys.error()};
+            return keys.failure();
         }
         settings.keys = *std::move(keys);
         return {};
@@ -471,7 +471,7 @@ Codec bindKeyFile() {
     const auto parse = [](const SettingValue& texts, Name, LiveSettings& settings) -> base::Status {
         const auto keys = readKeySources({{}, texts.front()}, std::nullopt);
         if (!keys) {
-            return base::Error{keys.error()};
+            return keys.failure();
         }
         settings.keyFile = texts.front();
         settings.keys.insert(settings.keys.end(), keys->begin(), keys->end());

@@ -75,7 +75,7 @@ base::Status checkSeeds(SessionConfig& config) {
 base::Status checkOptions(const LiveSettings& settings) {
     auto options = makeOptions(settings);
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     // The advertise address is not known until the sockets are bound. Validate the other options
     // with a placeholder address, and clear the allowed networks, which might exclude the
@@ -183,7 +183,7 @@ base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
-        return base::Error{ring.error()};
+        return ring.failure();
     }
     wire::Security security;
     security.keyring = *std::move(ring);
@@ -254,7 +254,7 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     options.name = settings.name;
     auto allowed = base::AllowList::parse(settings.allow);
     if (!allowed) {
-        return base::Error{allowed.error()};
+        return allowed.failure();
     }
     options.allowed = *std::move(allowed);
     options.versions.pCur = settings.protocolVersion;
@@ -399,41 +399,41 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings, SessionContext 
     if (const std::string via = config.settings.via();
         !via.empty() || std::holds_alternative<ViaSource>(config.settings.source)) {
         if (base::Status status = checkViaCommand(via); !status) {
-            return base::Error{status.error()};
+            return status.failure();
         }
     }
     if (const KubeSource* kube = config.settings.kube()) {
         if (const auto target = remote::parseKubeTarget(kube->target); !target) {
-            return base::Error{target.error()};
+            return target.failure();
         }
     }
     if (config.settings.attach()) {
         return config;
     }
     if (base::Status status = checkName(config.settings.name); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     if (const auto security = makeSecurity(config.settings); !security) {
-        return base::Error{security.error()};
+        return security.failure();
     }
     if (base::Status status = checkMetadata(config.settings); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     if (base::Status status = checkSeeds(config); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     if (base::Status status = checkAddresses(config); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     if (base::Status status = checkOptions(config.settings); !status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return config;
 }
 
 base::Status checkValues(const LiveSettings& settings) {
     const auto config = checkSettings(settings);
-    return config ? base::Status() : base::Status(base::Error{config.error()});
+    return config ? base::Status() : base::Status(config.failure());
 }
 
 }  // namespace swimscope::session

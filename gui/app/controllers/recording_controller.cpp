@@ -238,7 +238,7 @@ void RecordingController::exportReport() {
                   const auto summary = store.readSummary(reported);
                   return summary ? recording::saveReport(
                                        file, recording::renderReport(info, *summary, language))
-                                 : base::Error{summary.error()};
+                                 : summary.failure();
               });
 }
 
@@ -250,7 +250,7 @@ void RecordingController::runExport(
         [write = std::move(write), location = m_bridge.historyBridge().location(),
          file = QFile::encodeName(path).toStdString()](const auto& progress) {
             const auto store = recording::StoreReader::open(location, progress);
-            const base::Status exported = store ? write(**store, file) : base::Error{store.error()};
+            const base::Status exported = store ? write(**store, file) : store.failure();
             return exported ? QString() : translatePhrase(exported.error().phrase());
         },
         [this, success] { m_status.showTemporaryMessage(success); });

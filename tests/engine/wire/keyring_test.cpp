@@ -52,7 +52,7 @@ private:
         }
         auto made = Keyring::create(keys, primary);
         if (!made) {
-            return base::Error{made.error()};
+            return made.failure();
         }
         ring = std::move(*made);
         return {};

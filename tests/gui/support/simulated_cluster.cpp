@@ -405,7 +405,7 @@ void SimulatedCluster::setSessionAddress(std::optional<base::IpAddress> ip) {
 SimulatedCluster::SessionResult SimulatedCluster::startSession(const ConnectionSettings& settings) {
     auto live = applyConsents(settings);
     if (!live) {
-        return base::Error{live.error()};
+        return live.failure();
     }
     return startSession(*std::move(live), settings.packets);
 }
@@ -433,7 +433,7 @@ SimulatedCluster::SessionResult SimulatedCluster::startSession(
     if (const base::Status status = session.host.start(std::move(settings)); !status) {
         session.host.crash();
         session.writer.reset();
-        return base::Error{status.error()};
+        return status.failure();
     }
     return std::unique_ptr<session::Session>(std::make_unique<Session>(m_network, session));
 }

@@ -124,7 +124,7 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
     base::Status status =
         std::visit([&](const auto& command) { return applyEdit(command, *trial, edited); }, edit);
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     if (auto reason = checkEditedTags(edited, facts.view)) {
         return base::Error{*std::move(reason)};
@@ -140,7 +140,7 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
         }
     }
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return edited;
 }
@@ -149,7 +149,7 @@ base::Result<std::vector<base::Bytes>> planKeyEdit(const LiveSettings& settings,
                                                    const KeysCommand& command, bool hasCluster) {
     auto security = makeSecurity(settings);
     if (!security) {
-        return base::Error{security.error()};
+        return security.failure();
     }
     base::Status status =
         swim::checkKeyChange(*security, command.action == KeysCommand::Action::Add, hasCluster);
@@ -157,7 +157,7 @@ base::Result<std::vector<base::Bytes>> planKeyEdit(const LiveSettings& settings,
         status = changeKeyring(command, security->keyring);
     }
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return security->keyring.keys();
 }

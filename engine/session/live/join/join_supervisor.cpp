@@ -443,7 +443,7 @@ io::Task<> JoinSupervisor::runLeave() {
 base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
     auto transport = m_address.bind(setup.loopbackIp);
     if (!transport) {
-        return base::Error{transport.error()};
+        return transport.failure();
     }
     LocalNode::Listener& listener = *this;
     auto node = std::make_unique<LocalNode>(
@@ -452,7 +452,7 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
     const base::Status status =
         node->create(*std::move(transport), m_address.advertised(), m_incarnation);
     if (!status) {
-        return base::Error{status.error()};
+        return status.failure();
     }
     return node;
 }
@@ -520,7 +520,7 @@ base::Status JoinSupervisor::prepare() {
     // This node never starts, so it neither sends nor receives.
     const auto node = makeNode(setup);
     if (!node) {
-        return base::Error{node.error()};
+        return node.failure();
     }
     m_started = (*node)->describe();
     m_started.app = "auto";

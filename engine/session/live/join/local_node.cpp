@@ -77,10 +77,10 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     auto options = makeOptions(settings);
     auto security = makeSecurity(settings);
     if (!options) {
-        return base::Error{options.error()};
+        return options.failure();
     }
     if (!security) {
-        return base::Error{security.error()};
+        return security.failure();
     }
     if (m_config.context.tuneNode) {
         m_config.context.tuneNode(*options);
@@ -234,7 +234,7 @@ base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
     auto broadcast =
         protocol().startQuery(now, query, {id, node().options().advertise, recipients});
     if (!broadcast) {
-        return base::Error{broadcast.error()};
+        return broadcast.failure();
     }
     m_outbox.recipients().trackGossip({id, events::Delivery::Query, broadcast->bytes, recipients});
     m_gossipedQueries.insert(id);

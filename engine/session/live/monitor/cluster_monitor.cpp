@@ -484,7 +484,7 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
     reportTraffic();
     swim::CommandResult reported{result.id, result.final, result.ok, result.text, {}};
     reported.isCloseTimeout = result.isCloseTimeout;
-    reported.cause.text = result.sendError;
+    reported.cause = base::Error{result.sendError};
     if (m_lastDiagnosis.id == result.id) {
         reported.ok = m_lastDiagnosis.finding->isHealthy();
         reported.text = m_lastDiagnosis.finding->text;

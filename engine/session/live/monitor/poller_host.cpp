@@ -12,11 +12,11 @@ namespace swimscope::session {
 base::Status PollerHost::bind() {
     auto transport = openTransport();
     if (!transport) {
-        return base::Error{transport.error()};
+        return transport.failure();
     }
     auto security = makeSecurity(m_config.settings);
     if (!security) {
-        return base::Error{security.error()};
+        return security.failure();
     }
     m_security = readSecuritySettings();
     m_transport = *std::move(transport);

@@ -83,9 +83,9 @@ void KubeRouter::stop() {
 
 void KubeRouter::readTarget() {
     const auto handleObject = [this](const Kubectl::Output& json) {
-        const auto query = json ? readPodQuery(m_target, *json) : base::Error{json.error()};
+        const auto query = json ? readPodQuery(m_target, *json) : json.failure();
         if (!query) {
-            endSearch(base::Error{query.error()});
+            endSearch(query.failure());
             return;
         }
         m_query = *query;
@@ -100,7 +100,7 @@ void KubeRouter::listPods() {
     const auto handleList = [this](const Kubectl::Output& json) {
         m_timer.after(kPodRefreshInterval, [this] { listPods(); });
         handlePods(json ? readPods(*m_query, *json, std::chrono::system_clock::now())
-                        : base::Error{json.error()});
+                        : json.failure());
     };
     m_kubectl->run({"get", "pods", m_query->selector, "--output=json"}, handleList);
 }
@@ -270,7 +270,7 @@ void KubeRouter::addDebugContainer() {
             if (output) {
                 listPods();
             } else {
-                endSearch(base::Error{output.error()});
+                endSearch(output.failure());
             }
         },
         json::write(custom));
