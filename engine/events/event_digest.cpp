@@ -14,7 +14,7 @@ bool holdsAnyOf(const Variant* event) {
 /// Returns true if the event makes earlier events of its kind obsolete.
 bool describesState(const SessionEvent& event) {
     return holdsAnyOf<SessionStarted, ConnectionState, PollingState, CaptureState, PollerMetrics,
-                      NodeMetrics, LocalNodeSample, StatusUpdated, diagnosis::SuspectedNode>(
+                      NodeMetrics, LocalNodeSample, StatusEvaluated, diagnosis::SuspectedNode>(
                &event) ||
            holdsAnyOf<poller::FetchSucceeded>(std::get_if<poller::PollerEvent>(&event));
 }

@@ -50,17 +50,17 @@ struct SessionEnded {
 };
 
 /// The current cluster status, emitted on every change.
-struct StatusUpdated {
+struct StatusEvaluated {
     diagnosis::ClusterStatusRef status;
 };
 /// Internal to the engine. Front ends receive the feed that FeedBuilder assembles from these
 /// events.
 using SessionEvent =
     std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
-                 MemberListing, SessionEnded, poller::PollerEvent, StatusUpdated, diagnosis::Change,
-                 diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics, ConnectionState,
-                 PollingState, MessageRef, diagnosis::FindingEvent, LocalNodeSample, JournalEntry,
-                 JournalHistory, CaptureState>;
+                 MemberListing, SessionEnded, poller::PollerEvent, StatusEvaluated,
+                 diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
+                 ConnectionState, PollingState, MessageRef, diagnosis::FindingEvent,
+                 LocalNodeSample, JournalEntry, JournalHistory, CaptureState>;
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

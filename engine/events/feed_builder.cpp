@@ -60,7 +60,7 @@ struct FeedBuilder::Visitor {
         }
     }
 
-    void operator()(StatusUpdated& updated) {
+    void operator()(StatusEvaluated& updated) {
         // A local node that has stopped reports no end of its suspicions.
         clearDeadlinesBefore(now);
         builder.m_status.status = std::move(updated.status);

@@ -102,7 +102,7 @@ void JournalWriter::add(base::Instant now, const SessionEvent& event) {
     const auto* change = std::get_if<diagnosis::Change>(&event);
     if (const auto* started = std::get_if<SessionStarted>(&event)) {
         m_localName = started->name;
-    } else if (const auto* updated = std::get_if<StatusUpdated>(&event)) {
+    } else if (const auto* updated = std::get_if<StatusEvaluated>(&event)) {
         addStatus(updated->status);
     } else if (std::holds_alternative<SessionEnded>(event)) {
         finish(now);
@@ -330,7 +330,7 @@ void JournalWriter::writeSummaries(base::Instant now, bool isFinal) {
     for (JournalEntry& summary : m_summarizer.takeSummaries(now, isFinal)) {
         append(std::move(summary));
     }
-    // The entries of the next status are incomplete until its StatusUpdated event.
+    // The entries of the next status are incomplete until its StatusEvaluated event.
     if (m_status != m_previousStatus) {
         return;
     }

@@ -41,7 +41,7 @@ public:
     void setMember(bool isMember);
     /// Sets whether the local node is dialing seeds.
     void setDialing(bool isDialing);
-    /// Sets the status to which the following changes lead, before its StatusUpdated event.
+    /// Sets the status to which the following changes lead, before its StatusEvaluated event.
     void setNextStatus(diagnosis::ClusterStatusRef status);
 
     void add(base::Instant now, const SessionEvent& event);

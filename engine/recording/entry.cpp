@@ -61,7 +61,7 @@ bool canFollowKeyframe(const Entry& entry) {
     if (event == nullptr) {
         return std::holds_alternative<diagnosis::Input>(entry.content);
     }
-    return isPastChange(*event) || std::holds_alternative<events::StatusUpdated>(*event);
+    return isPastChange(*event) || std::holds_alternative<events::StatusEvaluated>(*event);
 }
 
 Keyframe makeKeyframe(const events::EventDigest& digest) {
@@ -77,7 +77,7 @@ std::vector<events::EventRecord> listStartEvents(Keyframe keyframe) {
     using diagnosis::FindingEvent;
     std::vector<events::EventRecord> records;
     for (events::EventRecord& record : keyframe.context) {
-        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+        if (const auto* updated = std::get_if<events::StatusEvaluated>(&record.event)) {
             for (const diagnosis::Finding& finding : updated->status->findings) {
                 records.push_back({record.observer, record.instant, record.wallTime,
                                    FindingEvent{FindingEvent::Kind::Restored, finding}});

@@ -121,7 +121,7 @@ void Replayer::Impl::skipSegment(const base::Phrase& reason, const RecordHandler
     events::JournalEntry entry = events::describeNotice({events::JournalSeverity::Warning, notice});
     events::JournalSequence().stamp(entry, lastEntryTime);
     report({0, now, lastEntryTime, std::move(entry)}, onRecord);
-    report({0, now, lastEntryTime, events::StatusUpdated{outdated}}, onRecord);
+    report({0, now, lastEntryTime, events::StatusEvaluated{outdated}}, onRecord);
 }
 
 base::Status Replayer::Impl::decodeUntil(base::WallTime time, const RecordHandler& onRecord) {
@@ -179,7 +179,7 @@ base::Status Replayer::Impl::checkLimits() {
 void Replayer::Impl::report(const events::EventRecord& record, const RecordHandler& onRecord) {
     if (const auto* state = std::get_if<events::ConnectionState>(&record.event)) {
         isJoined = state->mode == events::AccessMode::Join;
-    } else if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+    } else if (const auto* updated = std::get_if<events::StatusEvaluated>(&record.event)) {
         status = updated->status;
     }
     std::vector<events::FeedRecord> feed;

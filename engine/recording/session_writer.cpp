@@ -90,7 +90,7 @@ base::Bytes cutSegment(base::BytesView segment, base::WallTime start, SegmentEnc
 /// Extends the last period of `store` with the status of a keyframe, unless polling was paused.
 void continuePeriodFrom(const Entry& keyframe, StoreWriter& store) {
     for (const events::EventRecord& record : std::get<Keyframe>(keyframe.content).context) {
-        const auto* updated = std::get_if<events::StatusUpdated>(&record.event);
+        const auto* updated = std::get_if<events::StatusEvaluated>(&record.event);
         if (updated && !updated->status->isPaused) {
             store.continueLastPeriod();
             store.summarize({0, keyframe.at, keyframe.wallTime, record.event});
@@ -190,7 +190,7 @@ void SessionWriter::add(Entry entry) {
         return;
     }
     const auto* event = std::get_if<events::SessionEvent>(&entry.content);
-    if (journal || std::get_if<events::StatusUpdated>(event)) {
+    if (journal || std::get_if<events::StatusEvaluated>(event)) {
         m_journalStart = m_journalStart.value_or(m_now);
     }
     if (journal && !m_encoder && m_waitingEntries.size() < kContextEvents) {
@@ -211,7 +211,7 @@ void SessionWriter::add(Entry entry) {
     if (event) {
         // Both times of a late event advance together, so that its start times stay in place.
         const events::EventRecord record{0, entry.at + (m_now - time), entry.wallTime, *event};
-        if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
+        if (const auto* updated = std::get_if<events::StatusEvaluated>(event)) {
             handleStatus(*updated->status);
         }
         m_digest.add(record);

@@ -77,7 +77,7 @@ FRONT_END_TYPES = {
 }
 PROTOCOL_TYPE = re.compile(rf"\b({'|'.join(FRONT_END_TYPES)})::([A-Z]\w*)")
 INTERNAL_EVENTS = re.compile(
-    r"\b(?:events::(?:EventRecord|SessionEvent|SessionNotice|StatusUpdated)|inspectEvent"
+    r"\b(?:events::(?:EventRecord|SessionEvent|SessionNotice|StatusEvaluated)|inspectEvent"
     r"|PingClassifier)\b")
 
 GUI_LAYERS = {

@@ -42,7 +42,7 @@ TEST_P(PartitionSeries, StatesNoOtherCause) {
     test::RecordedCluster observed(options);
     observed.connect({});
     observed.hosts.back()->onRecord = [&causes](const events::EventRecord& record) {
-        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+        if (const auto* updated = std::get_if<events::StatusEvaluated>(&record.event)) {
             for (const diagnosis::Finding& finding : updated->status->findings) {
                 if (!isSymptom(finding.cause) && finding.severity != diagnosis::Severity::Info) {
                     causes.insert(causeName(finding.cause));

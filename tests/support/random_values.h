@@ -213,7 +213,7 @@ private:
         fill(metrics.payloadLimits);
     }
     /// Statuses have their own tests.
-    void fill(events::StatusUpdated& event) {
+    void fill(events::StatusEvaluated& event) {
         event.status = std::make_shared<diagnosis::ClusterStatus>();
     }
     void fill(app_protocols::SerfStatus& status) { status = app_protocols::SerfStatus::Leaving; }

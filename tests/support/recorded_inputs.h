@@ -36,7 +36,7 @@ inline base::Status analyzeRecordedInputs(
             const recording::Entry& entry = **next;
             if (const auto* input = std::get_if<diagnosis::Input>(&entry.content)) {
                 analyzer.apply(entry.at, *input);
-            } else if (const auto* updated = std::get_if<events::StatusUpdated>(
+            } else if (const auto* updated = std::get_if<events::StatusEvaluated>(
                            std::get_if<events::SessionEvent>(&entry.content))) {
                 onStatus(analyzer.evaluate(updated->status->at));
             }

@@ -42,7 +42,7 @@ inline bool replaySegment(base::BytesView bytes) {
             if (const auto* journal = std::get_if<events::JournalEntry>(event)) {
                 journal->text.english();
             }
-            if (const auto* updated = std::get_if<events::StatusUpdated>(event)) {
+            if (const auto* updated = std::get_if<events::StatusEvaluated>(event)) {
                 readStatus(*updated->status);
                 now = std::max(now, entry.at);
                 analyzer.evaluate(now);

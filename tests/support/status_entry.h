@@ -10,7 +10,7 @@ namespace swimscope::test {
 
 /// Returns the event that reports `status`.
 inline events::SessionEvent makeStatusEvent(diagnosis::ClusterStatus status = {}) {
-    return events::StatusUpdated{
+    return events::StatusEvaluated{
         std::make_shared<const diagnosis::ClusterStatus>(std::move(status))};
 }
 

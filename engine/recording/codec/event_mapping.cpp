@@ -293,7 +293,7 @@ bool map(Mapper& mapper, pb::SessionEvent& pb, events::SessionEvent& value) {
     PB_ALTERNATIVE(command_result, swim::CommandResult);
     PB_ALTERNATIVE(message, events::MessageRef);
     PB_ALTERNATIVE(journal_entry, events::JournalEntry);
-    PB_ALTERNATIVE(status, events::StatusUpdated);
+    PB_ALTERNATIVE(status, events::StatusEvaluated);
     PB_ALTERNATIVE(change, diagnosis::Change);
     PB_ALTERNATIVE(finding_event, diagnosis::FindingEvent);
     PB_ALTERNATIVE(suspected_node, diagnosis::SuspectedNode);

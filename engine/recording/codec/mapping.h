@@ -64,7 +64,7 @@ void mapDecodedState(Mapper& mapper, pb::DecodedState& pb, ListKind kind,
 void mapTags(Mapper& mapper, google::protobuf::RepeatedPtrField<pb::Tag>& field,
              base::Shared<app_protocols::Tags>& tags);
 /// Maps a status as the difference from Mapper::Tables::status, and replaces that status.
-void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value);
+void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusEvaluated& value);
 void map(Mapper& mapper, pb::Change& pb, diagnosis::Change& value);
 void map(Mapper& mapper, pb::FindingEvent& pb, diagnosis::FindingEvent& value);
 void map(Mapper& mapper, pb::SuspectedNode& pb, diagnosis::SuspectedNode& value);

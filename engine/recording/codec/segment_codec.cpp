@@ -11,7 +11,7 @@ namespace codec {
 namespace {
 
 bool hasStatus(const events::EventRecord& record) {
-    return std::holds_alternative<events::StatusUpdated>(record.event);
+    return std::holds_alternative<events::StatusEvaluated>(record.event);
 }
 
 void mapKeyframe(Mapper& mapper, pb::Keyframe& pb, Keyframe& value) {

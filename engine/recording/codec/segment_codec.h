@@ -10,8 +10,8 @@
 namespace swimscope::recording {
 
 /// Encodes the entries of one segment as length-delimited protobuf messages. Later entries refer to
-/// the names, identities and member lists of earlier ones, and each events::StatusUpdated is stored
-/// as the difference from the previous one. Not thread-safe.
+/// the names, identities and member lists of earlier ones, and each events::StatusEvaluated is
+/// stored as the difference from the previous one. Not thread-safe.
 ///
 /// An allow-list decides what is written. Known gossip keys are masked. Session events that
 /// repeat an input are omitted.

@@ -247,7 +247,7 @@ void mapClusterFields(Mapper& mapper, pb::StatusDelta& pb, const ClusterStatus& 
 
 }  // namespace
 
-void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusUpdated& value) {
+void map(Mapper& mapper, pb::StatusDelta& pb, events::StatusEvaluated& value) {
     Mapper::Tables& tables = mapper.tables();
     const ClusterStatus& before = *tables.status;
     if (mapper.isEncoding()) {

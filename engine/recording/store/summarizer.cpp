@@ -24,7 +24,7 @@ void Summarizer::resume(Database& database) {
 }
 
 void Summarizer::add(base::WallTime now, const events::EventRecord& record) {
-    if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+    if (const auto* updated = std::get_if<events::StatusEvaluated>(&record.event)) {
         addStatus(now, record.instant, *updated->status);
     } else if (const auto* change = std::get_if<diagnosis::Change>(&record.event)) {
         addChange(now, *change);

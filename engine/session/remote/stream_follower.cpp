@@ -121,7 +121,7 @@ void StreamFollower::applyInput(base::Instant at, diagnosis::Input input) {
 
 void StreamFollower::applyEvent(events::SessionEvent event) {
     using diagnosis::FindingEvent;
-    if (auto* updated = std::get_if<events::StatusUpdated>(&event)) {
+    if (auto* updated = std::get_if<events::StatusEvaluated>(&event)) {
         if (m_isCatchingUp) {
             m_heldStatus = std::move(updated->status);
         } else {
@@ -158,7 +158,7 @@ void StreamFollower::reportStatus(diagnosis::ClusterStatusRef status) {
     if (!m_status->members.empty()) {
         m_unreportedHistory.reset();
     }
-    m_outbox.report(events::StatusUpdated{m_status});
+    m_outbox.report(events::StatusEvaluated{m_status});
 }
 
 void StreamFollower::endConnection() {

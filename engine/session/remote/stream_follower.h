@@ -51,7 +51,7 @@ public:
     /// Returns the events reported since the last call.
     std::vector<events::EventRecord> takeEvents() { return m_outbox.take(); }
     const events::ConnectionState& connection() const { return m_outbox.connection(); }
-    /// Returns the cluster status of the latest StatusUpdated event.
+    /// Returns the cluster status of the latest StatusEvaluated event.
     const diagnosis::ClusterStatus& status() const { return *m_status; }
     /// Returns the time of the latest entry.
     base::Instant entryTime() const { return m_now; }

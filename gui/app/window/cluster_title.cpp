@@ -42,7 +42,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
     window.setWindowIcon(applicationIcon());
     onWidgetEvents(window, {QEvent::Resize}, [this] { refreshButton(); });
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
-            &ClusterTitle::onStatusUpdated);
+            &ClusterTitle::onStatusEvaluated);
 }
 
 QString ClusterTitle::name() const {
@@ -95,7 +95,7 @@ void ClusterTitle::refreshButton() {
         TextFormat::toolTip(name() + QLatin1Char('\n') + tr("Switch or edit the connection")));
 }
 
-void ClusterTitle::onStatusUpdated() {
+void ClusterTitle::onStatusEvaluated() {
     const FindingsModel& findings = m_bridge.findings();
     const diagnosis::Health health = findings.headline().health();
     if (m_health != health) {

@@ -27,7 +27,7 @@ public:
     void refresh();
 
 private:
-    void onStatusUpdated();
+    void onStatusEvaluated();
     void refreshButton();
 
     SessionBridge& m_bridge;

@@ -110,7 +110,7 @@ TEST(Journal, ForgedIncarnationsNeitherFloodNorHideASuspicion) {
     status->members.append(
         diagnosis::MemberStatus{makeMember("a").identity, std::move(evaluation)});
     JournalWriter journal;
-    journal.add({}, StatusUpdated{status});
+    journal.add({}, StatusEvaluated{status});
     for (const std::uint32_t incarnation : {100u, 101u, 102u, 1u, 1u}) {
         poller::GossipReceived gossip;
         gossip.kind = poller::GossipKind::Suspect;
@@ -138,7 +138,7 @@ TEST(Journal, UnrefutedSuspicionDoesNotHideALaterOne) {
     gossip.incarnation = 1;
     JournalWriter journal;
     const auto countNewSuspicions = [&](base::Duration time) {
-        journal.add(base::Instant(time), StatusUpdated{status});
+        journal.add(base::Instant(time), StatusEvaluated{status});
         journal.add(base::Instant(time), poller::PollerEvent(gossip));
         return std::ranges::count(journal.take({}), JournalKind::Suspected, &JournalEntry::kind);
     };
@@ -167,7 +167,7 @@ TEST(Journal, AnnouncesNoRecoveryOfANodeThatIsDown) {
         symptom.nodes = {"node-00158"};
         const diagnosis::FindingEvent ended{diagnosis::FindingEvent::Kind::Ended, symptom};
         const auto entries = select<JournalEntry>(
-            test::FeedSource().convert({at(1s, StatusUpdated{status}), at(2s, ended)}));
+            test::FeedSource().convert({at(1s, StatusEvaluated{status}), at(2s, ended)}));
         EXPECT_EQ(entries.at(0).isRoutine, verdict == diagnosis::Verdict::Dead);
     }
 }

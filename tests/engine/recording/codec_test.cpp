@@ -183,7 +183,7 @@ Entries recordNodeFailure(std::size_t nodes, base::Duration duration) {
     for (base::Duration elapsed{}; elapsed < duration; elapsed += 1s) {
         cluster.runFor(1s);
         entries.push_back(
-            makeEntry(SessionEvent(events::StatusUpdated{analyzer.evaluate(cluster.now())}),
+            makeEntry(SessionEvent(events::StatusEvaluated{analyzer.evaluate(cluster.now())}),
                       cluster.now().time_since_epoch()));
         if (elapsed == 3s) {
             EXPECT_TRUE(cluster.apply(sim::Kill{3}));

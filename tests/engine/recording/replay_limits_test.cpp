@@ -27,7 +27,7 @@ protected:
             analyzer.decodeState(test::ViewBuilder(name).alive(name).state(state))};
         analyzer.apply({}, input);
         writer.add({{}, {}, input});
-        writer.add({{}, {}, events::SessionEvent(events::StatusUpdated{analyzer.evaluate({})})});
+        writer.add({{}, {}, events::SessionEvent(events::StatusEvaluated{analyzer.evaluate({})})});
     }
     std::unique_ptr<StoreReader> open() {
         writer.commit();

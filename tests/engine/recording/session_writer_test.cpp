@@ -97,7 +97,7 @@ TEST_F(RecordedSession, HealthyClusterIsEvaluatedLessOftenIfEvaluationsAreExpens
     run(2min);
     int evaluations = 0;
     hosts.back()->onRecord = [&](const events::EventRecord& record) {
-        evaluations += std::holds_alternative<events::StatusUpdated>(record.event) ? 1 : 0;
+        evaluations += std::holds_alternative<events::StatusEvaluated>(record.event) ? 1 : 0;
     };
     run(100s);
     hosts.back()->onRecord = nullptr;

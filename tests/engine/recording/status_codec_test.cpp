@@ -34,7 +34,7 @@ public:
     }
     ClusterStatusRef pass(const ClusterStatus& status) {
         const Entry decoded = pass({status.at, {}, test::makeStatusEvent(status)});
-        return std::get<events::StatusUpdated>(std::get<events::SessionEvent>(decoded.content))
+        return std::get<events::StatusEvaluated>(std::get<events::SessionEvent>(decoded.content))
             .status;
     }
 

@@ -112,7 +112,7 @@ TEST_P(SessionSuspicions, FailureInAPartitionOmitsTheSuspectersAcrossTheCut) {
             if (suspected && suspected->node == node) {
                 gossiped = suspected->suspicions;
             }
-            const auto* updated = std::get_if<events::StatusUpdated>(&record.event);
+            const auto* updated = std::get_if<events::StatusEvaluated>(&record.event);
             const auto* member = updated ? updated->status->find(node) : nullptr;
             if (member && member->verdict() != diagnosis::Verdict::Alive) {
                 suspecters.insert(member->suspectedBy().begin(), member->suspectedBy().end());

@@ -152,7 +152,7 @@ public:
         if (!std::get_if<swim::NodeJoined>(nodeEvent)) {
             appendStatus();
         }
-        m_hasOwnStatus = m_hasOwnStatus || std::holds_alternative<events::StatusUpdated>(event);
+        m_hasOwnStatus = m_hasOwnStatus || std::holds_alternative<events::StatusEvaluated>(event);
         append(event);
         if (m_hasOwnStatus) {
             return *this;
@@ -185,7 +185,7 @@ private:
     }
     void appendStatus() {
         if (auto status = m_members.takeStatus(instant())) {
-            append(events::StatusUpdated{std::move(status)});
+            append(events::StatusEvaluated{std::move(status)});
         }
     }
 

@@ -125,7 +125,7 @@ inline EventBuilder& addPollRound(EventBuilder& builder,
     }
     status->partitions = findPartitionGroups(status->matrix);
     builder.lastStatus = status;
-    return builder.add(events::StatusUpdated{status});
+    return builder.add(events::StatusEvaluated{status});
 }
 
 /// Returns the views of a cluster partitioned into {a, b, c} and {d, e}. Each group reports the

@@ -118,7 +118,7 @@ void LiveAnalyzer::evaluate(base::Instant now) {
     }
     if (status != m_status || !changes.empty()) {
         m_status = std::move(status);
-        m_outbox.report(events::StatusUpdated{m_status});
+        m_outbox.report(events::StatusEvaluated{m_status});
     }
 }
 
@@ -191,7 +191,7 @@ void LiveAnalyzer::reportFinalLeave(base::Instant now) {
     // The analyzer's clock has stopped with the polls, whose results would otherwise be stale.
     recordAndApply(m_now, diagnosis::LocalNodeLeft{});
     m_status = m_analyzer.evaluate(m_now);
-    m_outbox.report(events::StatusUpdated{m_status});
+    m_outbox.report(events::StatusEvaluated{m_status});
 }
 
 void LiveAnalyzer::close(base::Instant now) {

@@ -227,7 +227,7 @@ TEST_F(FeedPrinterTest, TextHasEachNotableRevisionOfAFindingOnce) {
     const auto revise = [&](diagnosis::FindingEvent::Kind kind, bool isNotable) {
         m_feed.clear();
         add(diagnosis::FindingEvent{kind, finding, isNotable});
-        add(events::StatusUpdated{statusUpdate(std::vector{finding}).status});
+        add(events::StatusEvaluated{statusUpdate(std::vector{finding}).status});
         EXPECT_EQ(select("finding").size(), 1u);
         EXPECT_EQ(print({.startsWithReport = true}), "") << "the report will have the finding";
         return print();
@@ -242,7 +242,7 @@ TEST_F(FeedPrinterTest, TextHasEachNotableRevisionOfAFindingOnce) {
 }
 
 TEST_F(FeedPrinterTest, AbbreviatesTheExplanationOfAnActiveFinding) {
-    add(events::StatusUpdated{statusUpdate(std::vector{makeFinding()}).status});
+    add(events::StatusEvaluated{statusUpdate(std::vector{makeFinding()}).status});
     add(events::SessionEnded{base::verbatim("Refused: Group 1: a Check the network.")});
     EXPECT_THAT(print(), HasSubstr("Refused: See the finding partition.\n"));
 }

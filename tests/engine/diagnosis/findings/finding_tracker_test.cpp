@@ -414,7 +414,7 @@ TEST_P(Account, IsolatedSeedDoesNotMakeItsPeersDead) {
     });
     std::size_t mostDead = 0;
     host().onRecord = [&mostDead](const events::EventRecord& record) {
-        if (const auto* update = std::get_if<events::StatusUpdated>(&record.event)) {
+        if (const auto* update = std::get_if<events::StatusEvaluated>(&record.event)) {
             mostDead = std::max(mostDead, update->status->counts.dead);
         }
     };

@@ -152,7 +152,7 @@ protected:
         writer->summarize({0, base::Instant(at), kStart + at, std::move(event)});
     }
     void emit(Offset at, const diagnosis::ClusterStatus& status) {
-        emit(at, events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(status)});
+        emit(at, events::StatusEvaluated{std::make_shared<diagnosis::ClusterStatus>(status)});
     }
     void resolve(Offset at, diagnosis::Finding finding, Offset until) {
         finding.state = diagnosis::FindingState::Resolved;

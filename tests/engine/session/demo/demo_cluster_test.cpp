@@ -79,8 +79,8 @@ protected:
         return senders;
     }
 
-    const events::StatusUpdated* awaitAllAlive() {
-        return session->awaitEvent<events::StatusUpdated>(
+    const events::StatusEvaluated* awaitAllAlive() {
+        return session->awaitEvent<events::StatusEvaluated>(
             [](const auto& event) { return event.status->counts.alive == 7; });
     }
     bool awaitFinding(const std::string& title) {
@@ -208,7 +208,7 @@ TEST_F(DemoClusterTest, PartitionSeparatesTheMemberListsUntilHealed) {
     demo->partition();
     session->clearEvents();
     EXPECT_TRUE(awaitFinding("Network partition"));
-    EXPECT_TRUE(session->awaitEvent<events::StatusUpdated>([](const auto& event) {
+    EXPECT_TRUE(session->awaitEvent<events::StatusEvaluated>([](const auto& event) {
         return event.status->counts.suspect + event.status->counts.disputed > 0;
     }));
     session->clearEvents();

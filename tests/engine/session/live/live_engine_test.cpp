@@ -76,7 +76,7 @@ TEST(SimulatedSession, ReportsNoFindingAboutTheNodeOfAnEarlierAttempt) {
             laptop.host.suspend(asleep, laptopIp(network));
             laptop.cluster.runFor(2min);
             EXPECT_TRUE(laptop.isJoined()) << laptop.transcript();
-            for (const events::StatusUpdated& update : laptop.all<events::StatusUpdated>()) {
+            for (const events::StatusEvaluated& update : laptop.all<events::StatusEvaluated>()) {
                 for (const diagnosis::Finding& finding : update.status->findings) {
                     ASSERT_EQ(std::ranges::count(finding.nodes, "laptop"), 0) << finding.id;
                 }
@@ -286,7 +286,7 @@ TEST(SimulatedSession, DiagnosesSeedsOnlyIfNoNodeResponds) {
     laptop.cluster.runFor(30s);
     ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
     laptop.cluster.runFor(60s);
-    EXPECT_EQ(laptop.all<events::StatusUpdated>().back().status->findings.size(), 2u);
+    EXPECT_EQ(laptop.all<events::StatusEvaluated>().back().status->findings.size(), 2u);
     EXPECT_TRUE(laptop.all<events::EndpointDiagnosed>().empty());
     for (const sim::Kill& kill : {sim::Kill{2}, sim::Kill{3}, sim::Kill{4}}) {
         ASSERT_TRUE(laptop.cluster.apply(kill));

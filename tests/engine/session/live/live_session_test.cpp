@@ -71,7 +71,7 @@ TEST(LiveSession, IsAliveAtNewAddressAfterRejoin) {
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::Join}).ok);
     ASSERT_TRUE(awaitState(joiner, Kind::Joined));
     ASSERT_TRUE(joiner.execute(SetModeCommand{AccessMode::ObserveTcp}).ok);
-    ASSERT_TRUE(joiner.awaitEvent<events::StatusUpdated>([](const events::StatusUpdated& now) {
+    ASSERT_TRUE(joiner.awaitEvent<events::StatusEvaluated>([](const events::StatusEvaluated& now) {
         const diagnosis::MemberStatus* self = now.status->find("guest");
         return self && self->verdict() == diagnosis::Verdict::Left;
     }));
@@ -81,10 +81,10 @@ TEST(LiveSession, IsAliveAtNewAddressAfterRejoin) {
     const events::EventRecord* first = joiner.await([&started](const events::EventRecord& report) {
         const auto* found = findEvent<events::SessionStarted>(report);
         started = found && found->app != "auto" ? found : started;
-        return started && findEvent<events::StatusUpdated>(report);
+        return started && findEvent<events::StatusEvaluated>(report);
     });
     ASSERT_TRUE(first);
-    const auto* self = findEvent<events::StatusUpdated>(*first)->status->find("guest");
+    const auto* self = findEvent<events::StatusEvaluated>(*first)->status->find("guest");
     ASSERT_TRUE(self);
     EXPECT_EQ(self->verdict(), diagnosis::Verdict::Alive);
     EXPECT_EQ(self->address(), started->address);
@@ -141,7 +141,7 @@ TEST(LiveSession, DoesNotJoinUnderTakenName) {
     EXPECT_TRUE(awaitState(another, Kind::Observing));
     const std::string holder = addressOf(twin);
     ASSERT_TRUE(
-        another.awaitLast<events::StatusUpdated>([&holder](const events::StatusUpdated& now) {
+        another.awaitLast<events::StatusEvaluated>([&holder](const events::StatusEvaluated& now) {
             const diagnosis::MemberStatus* entry = now.status->find("twin");
             return entry && entry->verdict() == diagnosis::Verdict::Alive &&
                    !entry->nodeVerdict().indirect && entry->address().toString() == holder;

@@ -41,7 +41,7 @@ protected:
     }
     Verdicts listVerdicts(const std::string& node) const {
         Verdicts verdicts;
-        for (const auto& update : laptop.all<events::StatusUpdated>()) {
+        for (const auto& update : laptop.all<events::StatusEvaluated>()) {
             const diagnosis::MemberStatus* member = update.status->find(node);
             if (member && (verdicts.empty() || verdicts.back() != member->verdict())) {
                 verdicts.push_back(member->verdict());
@@ -55,7 +55,7 @@ protected:
         const Event* event = nullptr;
         base::Instant learnedAt;
         for (const events::EventRecord& record : laptop.host.records) {
-            const auto* update = std::get_if<events::StatusUpdated>(&record.event);
+            const auto* update = std::get_if<events::StatusEvaluated>(&record.event);
             if (!event) {
                 event = findEvent<Event>(record);
                 learnedAt = record.instant;

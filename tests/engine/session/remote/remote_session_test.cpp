@@ -62,9 +62,10 @@ bool awaitConnection(SessionHarness& session, ConnectionKind kind) {
 }
 
 bool awaitAlive(SessionHarness& session, std::size_t count) {
-    return session.awaitLast<events::StatusUpdated>([count](const events::StatusUpdated& update) {
-        return !update.status->isPaused && update.status->counts.alive == count;
-    });
+    return session.awaitLast<events::StatusEvaluated>(
+        [count](const events::StatusEvaluated& update) {
+            return !update.status->isPaused && update.status->counts.alive == count;
+        });
 }
 
 std::string awaitEndReason(LiveSettings settings, SessionContext context = {}) {
@@ -161,7 +162,7 @@ TEST(RemoteSession, ReconnectsAndLeavesGapInHistory) {
     host.killEngine();
     ASSERT_TRUE(session.awaitEvent<events::ConnectionState>(
         [](const auto& state) { return state.kind == ConnectionKind::Reconnecting; }));
-    const auto* paused = session.awaitEvent<events::StatusUpdated>(
+    const auto* paused = session.awaitEvent<events::StatusEvaluated>(
         [](const auto& update) { return update.status->isPaused; });
     ASSERT_TRUE(paused);
     EXPECT_FALSE(paused->status->headline.isHealthy());
@@ -210,7 +211,7 @@ TEST(RemoteSession, IsNotCurrentWhileOnlyHeartbeatsOrSingleBytesArrive) {
             [](const auto& state) { return state.kind == ConnectionKind::Reconnecting; });
         ASSERT_TRUE(lost);
         EXPECT_THAT(lost->text.english(), HasSubstr("No current results"));
-        EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>([](const auto& update) {
+        EXPECT_TRUE(session.awaitEvent<events::StatusEvaluated>([](const auto& update) {
             return update.status->connectionLostSince && !update.status->headline.isHealthy();
         }));
     }
@@ -550,7 +551,7 @@ TEST(RemoteSession, AddsEachDebugContainerOnlyAfterItsApproval) {
         std::filesystem::remove(host.folder / "debug");
         host.killEngine();
     }
-    EXPECT_TRUE(session.awaitEvent<events::StatusUpdated>([](const auto& update) {
+    EXPECT_TRUE(session.awaitEvent<events::StatusEvaluated>([](const auto& update) {
         return update.status->podNames.contains("peer") &&
                update.status->podNames.at("peer") == "app-0";
     }));
@@ -654,7 +655,7 @@ TEST(AttachedSession, FollowsLiveDataDuringTheDownload) {
     settings.source = AttachSource{.via = settings.via()};
     settings.recording.emplace();
     SessionHarness attached(settings);
-    EXPECT_TRUE(attached.awaitEvent<events::StatusUpdated>());
+    EXPECT_TRUE(attached.awaitEvent<events::StatusEvaluated>());
 }
 
 TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
@@ -677,7 +678,7 @@ TEST(AttachedSession, FollowsLiveDataDuringTheImport) {
     ASSERT_EQ(::fcntl(file.get(), F_OFD_SETLK, &lock), 0);
     std::ofstream rest(host.folder / "rest");
     rest << encodeMessage(HistoryChunk{}) << encodeFirstResults() << std::flush;
-    ASSERT_TRUE(attached.awaitEvent<events::StatusUpdated>());
+    ASSERT_TRUE(attached.awaitEvent<events::StatusEvaluated>());
     EXPECT_FALSE(std::ranges::any_of(attached.reports, findEvent<events::SessionNotice>))
         << "the import has not ended";
 

@@ -191,7 +191,7 @@ TEST(StreamFollower, FindingContinuesAcrossAReconnection) {
     }
     std::size_t statusCount = 0;
     for (const events::EventRecord& record : std::span(records).subspan(firstCount)) {
-        if (const auto* updated = std::get_if<events::StatusUpdated>(&record.event)) {
+        if (const auto* updated = std::get_if<events::StatusEvaluated>(&record.event)) {
             ++statusCount;
             EXPECT_EQ(updated->status->counts.alive, 4U);
             ASSERT_EQ(updated->status->findings.size(), 1U);

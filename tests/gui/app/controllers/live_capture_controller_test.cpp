@@ -45,7 +45,7 @@ class LiveCaptureControllerTest : public QObject {
             std::make_shared<diagnosis::ClusterStatus>(*m_fixture->bridge->findings().status());
         status->checks = {{diagnosis::Check::Kind::Product, diagnosis::Check::State::NotChecked,
                            base::verbatim("Untested: advice"), "broadcasts"}};
-        report(events::StatusUpdated{status});
+        report(events::StatusEvaluated{status});
     }
     QList<bool> listRequests() const {
         QList<bool> requests;

@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     void findingHasSubmenusForItsNodes() {
         deliver(m_builder.joined("a").joined("g").add(
-            events::StatusUpdated{StatusBuilder().reaped({"g", "a"}, m_builder.instant())}));
+            events::StatusEvaluated{StatusBuilder().reaped({"g", "a"}, m_builder.instant())}));
         m_fixture->window->showTab(Tab::Timeline);
         QAbstractItemView& incidents = pages().timeline().list();
         incidents.setCurrentIndex(incidents.model()->index(0, 0));

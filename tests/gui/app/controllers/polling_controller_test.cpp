@@ -39,7 +39,7 @@ private Q_SLOTS:
         auto skipping = std::make_shared<swimscope::diagnosis::ClusterStatus>();
         skipping->skippedNodeCount = 750;
         fixture.bridge->status().apply(
-            EventBuilder().add(swimscope::events::StatusUpdated{skipping}).take());
+            EventBuilder().add(swimscope::events::StatusEvaluated{skipping}).take());
         QVERIFY(fixture.bannerMessage("pollingBanner").text.contains("750"));
         QVERIFY(fixture.find<QWidget>("includeSkippedButton").isVisible());
     }

@@ -91,7 +91,7 @@ class RemoteSessionTest : public QObject {
         m_events.started("scope");
         addState(mode, mode == AccessMode::Join ? Kind::Joined : Kind::Observing);
         m_events.add(events::PollingState{});
-        m_events.add(events::StatusUpdated{
+        m_events.add(events::StatusEvaluated{
             StatusBuilder()
                 .deadWithoutAddress("db")
                 .headline(diagnosis::Health::Warning, base::verbatim("db is down"))
@@ -103,7 +103,7 @@ class RemoteSessionTest : public QObject {
         paused.isPaused = true;
         paused.connectionLostSince = paused.at;
         paused.headline.health = diagnosis::Health::Warning;
-        m_events.add(events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(paused)});
+        m_events.add(events::StatusEvaluated{std::make_shared<diagnosis::ClusterStatus>(paused)});
         addState(mode, Kind::Reconnecting, "Broken pipe");
         deliver();
     }
@@ -357,7 +357,8 @@ private Q_SLOTS:
         diagnosis::ClusterStatus status = *m_fixture->bridge->findings().status();
         for (const QString pod : {"db", "store-0"}) {
             status.podNames["db"] = pod.toStdString();
-            m_events.add(events::StatusUpdated{std::make_shared<diagnosis::ClusterStatus>(status)});
+            m_events.add(
+                events::StatusEvaluated{std::make_shared<diagnosis::ClusterStatus>(status)});
             deliver();
             QCOMPARE(rows(m_fixture->bridge->nodes(), {NodeTableModel::Pod}), QStringList{pod});
             QCOMPARE(m_fixture->find<QTableView>("nodeTable").isColumnHidden(NodeTableModel::Pod),

@@ -85,7 +85,7 @@ private Q_SLOTS:
         for (const StatusRef& status : statuses) {
             now += 1s;
             writer->summarize(
-                {0, status->at, now, events::SessionEvent(events::StatusUpdated{status})});
+                {0, status->at, now, events::SessionEvent(events::StatusEvaluated{status})});
             nodes.apply({events::FeedRecord{
                 .instant = status->at, .wallTime = now, .value = events::StatusUpdate{status}}});
             if (status->connectionLostSince || status->members.empty()) {

@@ -77,7 +77,7 @@ class DesktopAlertsTest : public QObject {
         m_alerts->resetForSession();
     }
     void applyStatus(const StatusBuilder& status) {
-        m_findings.apply(m_events.after(1000).add(events::StatusUpdated{status}).take());
+        m_findings.apply(m_events.after(1000).add(events::StatusEvaluated{status}).take());
         m_alerts->handle(status.event());
     }
 

@@ -54,7 +54,7 @@ class RealDataTest : public QObject {
                  node});
         }
         EventBuilder builder;
-        builder.add(events::StatusUpdated{status});
+        builder.add(events::StatusEvaluated{status});
         for (int i = 1; i <= kNodeCount; ++i) {
             builder.probeAcked(name.arg(i).toStdString(), 10.5 + i);
         }

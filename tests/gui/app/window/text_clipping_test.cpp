@@ -166,7 +166,7 @@ class TextClippingTest : public QObject {
         status->headline.health = diagnosis::Health::Warning;
         status->headline.text = base::phrase(
             "{0} is marked dead, but {1} still reports it as alive", nodeName(5), nodeName(6));
-        events.add(events::StatusUpdated{status});
+        events.add(events::StatusEvaluated{status});
         applyEvents(events);
         Q_EMIT bridge.started();
         processEvents();

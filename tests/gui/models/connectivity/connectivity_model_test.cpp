@@ -101,10 +101,10 @@ private Q_SLOTS:
             member.isSwimscopeNode = std::string_view(name) == "us";
             status->members.append({wire::Identity::create({name}), std::move(member)});
         }
-        model.apply(events.add(events::StatusUpdated{status}).take());
+        model.apply(events.add(events::StatusEvaluated{status}).take());
         QCOMPARE(model.unmeasuredNodeCount(), 1);
         addProbeResult(events, "c", "a", Verdict::Reachable, 4);
-        model.apply(events.add(events::StatusUpdated{status}).take());
+        model.apply(events.add(events::StatusEvaluated{status}).take());
         QCOMPARE(model.unmeasuredNodeCount(), 0);
     }
 
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(model.failedProbes().size(), std::size_t{1});
         events.after(1000);
         const auto dead = StatusBuilder().deadWithoutAddress("g", events.instant());
-        model.apply(events.add(events::StatusUpdated{dead}).take());
+        model.apply(events.add(events::StatusEvaluated{dead}).take());
         QCOMPARE(model.freshness(0, 2), LinkFreshness::NodeDown);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
         QVERIFY(model.failedProbes().empty());
@@ -147,10 +147,10 @@ private Q_SLOTS:
         addProbeResult(events, "a", "g", Verdict::Unreachable);
         model.apply(events.take());
         QVERIFY(model.failedProbes().empty());
-        model.apply(events.add(events::StatusUpdated{StatusBuilder()}).take());
+        model.apply(events.add(events::StatusEvaluated{StatusBuilder()}).take());
         QCOMPARE(model.listTestedLinks().size(), std::size_t{1});
         const auto recovered = StatusBuilder().recovered("g", events.instant());
-        model.apply(events.add(events::StatusUpdated{recovered}).take());
+        model.apply(events.add(events::StatusEvaluated{recovered}).take());
         QVERIFY(model.failedProbes().empty());
         model.apply(addProbeResult(events.after(1000), "a", "g", Verdict::Unreachable).take());
         QCOMPARE(model.failedProbes().size(), std::size_t{1});
@@ -165,12 +165,12 @@ private Q_SLOTS:
         events.after(1000);
         StatusBuilder disconnected;
         disconnected.recovered("a", {}).recovered("b", {}).connectionLost(events.instant());
-        model.apply(events.add(events::StatusUpdated{disconnected}).take());
+        model.apply(events.add(events::StatusEvaluated{disconnected}).take());
         QCOMPARE(model.freshness(1, 0), LinkFreshness::Outdated);
         events.after(1000);
         const auto again =
             StatusBuilder().recovered("a", events.instant()).recovered("b", events.instant());
-        model.apply(events.add(events::StatusUpdated{again}).take());
+        model.apply(events.add(events::StatusEvaluated{again}).take());
         QCOMPARE(model.freshness(1, 0), LinkFreshness::Outdated);
         QCOMPARE(model.freshness(0, 1), LinkFreshness::Current);
         QVERIFY(model.failedProbes().empty());

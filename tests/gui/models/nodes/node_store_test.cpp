@@ -247,7 +247,7 @@ private Q_SLOTS:
         for (std::size_t row = 0; row + 1 < all.size(); ++row) {
             without->members.append(all[row]);
         }
-        applyEvents(events.add(events::StatusUpdated{without}));
+        applyEvents(events.add(events::StatusEvaluated{without}));
         QVERIFY(m_store.takeChanges().hasPendingRemovals);
         QVERIFY(node("x").pendingRemoval);
     }
@@ -262,7 +262,7 @@ private Q_SLOTS:
             diagnosis::NodeEvaluation member = *status->members[0].evaluation();
             member.productTags = ring;
             status->members.edit(0) = {status->members[0].identity(), member};
-            applyEvents(events.add(events::StatusUpdated{status}));
+            applyEvents(events.add(events::StatusEvaluated{status}));
             QCOMPARE(node("a").tags, ring);
             QVERIFY(node("b").tags.empty());
         };
@@ -327,7 +327,7 @@ private Q_SLOTS:
         m_store.takeChanges();
         auto disconnected = std::make_shared<diagnosis::ClusterStatus>(*events.lastStatus);
         disconnected->connectionLostSince = events.instant();
-        applyEvents(events.after(3000).add(events::StatusUpdated{disconnected}));
+        applyEvents(events.after(3000).add(events::StatusEvaluated{disconnected}));
         QCOMPARE(m_store.connectionLostSince().value(), kStart);
         QVERIFY(m_store.takeChanges().connectionChanged);
     }

@@ -37,7 +37,7 @@ private Q_SLOTS:
         EventBuilder events;
         const base::Instant since = events.instant();
         events.after(5000);
-        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g", since)}).take());
+        model.apply(events.add(events::StatusEvaluated{StatusBuilder().dead("g", since)}).take());
         QCOMPARE(updated.count(), 1);
         QCOMPARE(cell(model, 0, FindingsModel::Title), QStringLiteral("Node g is down"));
         QCOMPARE(model.incidentAt(0).lead->time.from, kStart);
@@ -54,7 +54,7 @@ private Q_SLOTS:
         events.after(60000);
         const base::Instant ended = events.instant();
         model.apply(events
-                        .add(events::StatusUpdated{
+                        .add(events::StatusEvaluated{
                             StatusBuilder().dead("g", ended).resolved("h", began, ended)})
                         .take());
         QCOMPARE(model.rowCount(), 2);
@@ -77,7 +77,7 @@ private Q_SLOTS:
         add("b", 400, 500);
         builder.gap(100, 200).load(history);
         FindingsModel model;
-        model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        model.apply(EventBuilder().add(events::StatusEvaluated{StatusBuilder().dead("g")}).take());
         const auto list = [&] {
             model.setHistory(history);
             return rows(model, {FindingsModel::Title}).join("").remove("Node ").remove(" is down");
@@ -99,7 +99,7 @@ private Q_SLOTS:
             .load(history);
         history.seek(SummaryBuilder::at(300));
         FindingsModel model;
-        model.apply(EventBuilder().add(events::StatusUpdated{StatusBuilder().healthy()}).take());
+        model.apply(EventBuilder().add(events::StatusEvaluated{StatusBuilder().healthy()}).take());
         model.setHistory(history);
         QCOMPARE(model.rowCount(), 1);
         QCOMPARE(model.activeCount(), 0);
@@ -116,7 +116,7 @@ private Q_SLOTS:
         repeated.until = base::Instant(80s);
         status->resolvedFindings.emplace_back(repeated);
         FindingsModel model;
-        model.apply(EventBuilder().after(90000).add(events::StatusUpdated{status}).take());
+        model.apply(EventBuilder().after(90000).add(events::StatusEvaluated{status}).take());
         QCOMPARE(model.rowCount(), 1);
         const recording::TimeRange extent = model.incidentAt(0).extent;
         QCOMPARE(cell(model, 0, FindingsModel::Began), TextFormat::shortTime(extent.from));
@@ -127,19 +127,19 @@ private Q_SLOTS:
     void indexesFollowFindings() {
         FindingsModel model;
         EventBuilder events;
-        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        model.apply(events.add(events::StatusEvaluated{StatusBuilder().dead("g")}).take());
         const QPersistentModelIndex selected = model.index(0, 0);
-        model.apply(events.add(events::StatusUpdated{StatusBuilder().dead("g")}).take());
+        model.apply(events.add(events::StatusEvaluated{StatusBuilder().dead("g")}).take());
         QCOMPARE(selected.row(), 0);
         const QString key = model.keyAt(0).value();
-        model.apply(
-            events
-                .add(events::StatusUpdated{StatusBuilder().dead("f", base::Instant(20s)).dead("g")})
-                .take());
+        model.apply(events
+                        .add(events::StatusEvaluated{
+                            StatusBuilder().dead("f", base::Instant(20s)).dead("g")})
+                        .take());
         QCOMPARE(selected.row(), 1);
         QCOMPARE(model.findRow(key), 1);
         model.apply(
-            events.add(events::StatusUpdated{StatusBuilder().resolved("g", {}, {})}).take());
+            events.add(events::StatusEvaluated{StatusBuilder().resolved("g", {}, {})}).take());
         QCOMPARE(selected.row(), 0);
         model.clear();
         QCOMPARE(model.findRow(key), -1);
@@ -150,8 +150,8 @@ private Q_SLOTS:
     void exportsAsTextAndJson() {
         FindingsModel model;
         EventBuilder events;
-        model.apply(
-            events.add(events::StatusUpdated{StatusBuilder().dead("g", events.instant())}).take());
+        model.apply(events.add(events::StatusEvaluated{StatusBuilder().dead("g", events.instant())})
+                        .take());
         QVERIFY(model.toPlainText(0).contains("- no node reports g as alive"));
         const QJsonObject json = exported(model, 0);
         QCOMPARE(json["cause"].toString(), QStringLiteral("dead"));

@@ -104,7 +104,7 @@ private Q_SLOTS:
         const auto connected = std::make_shared<diagnosis::ClusterStatus>();
         connected->pools.emplace_back().application = "Consul";
         for (const auto& update : {connected, std::make_shared<diagnosis::ClusterStatus>()}) {
-            status.apply(EventBuilder().add(events::StatusUpdated{update}).take());
+            status.apply(EventBuilder().add(events::StatusEvaluated{update}).take());
             QVERIFY(status.cluster().pools == connected->pools);
         }
         status.setStarting(swimscope::gui::test::sessionSettings({}, AccessMode::Observe));
@@ -199,11 +199,11 @@ private Q_SLOTS:
         events.add(started);
         auto detected = std::make_shared<swimscope::diagnosis::ClusterStatus>();
         detected->productId = "alertmanager";
-        status.apply(events.add(events::StatusUpdated{detected}).take());
+        status.apply(events.add(events::StatusEvaluated{detected}).take());
         QVERIFY(status.readOnlyReason().contains("Alertmanager is read-only"));
         detected = std::make_shared<swimscope::diagnosis::ClusterStatus>();
         detected->productId = "dskit";
-        status.apply(events.add(events::StatusUpdated{detected}).take());
+        status.apply(events.add(events::StatusEvaluated{detected}).take());
         QVERIFY(status.readOnlyReason().contains("is read-only"));
     }
 

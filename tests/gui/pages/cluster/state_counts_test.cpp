@@ -38,7 +38,7 @@ private Q_SLOTS:
         removed.serfStatus = app_protocols::SerfStatus::Left;
         removed.history = history;
         status->members.edit(1) = {status->members[1].identity(), std::move(removed)};
-        model.apply(builder.add(events::StatusUpdated{status}).take());
+        model.apply(builder.add(events::StatusEvaluated{status}).take());
         QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 left (1 removed)"));
     }
 
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(countPixels(grabImage(counts), theme().aliveFill) > 10);
         auto lost = std::make_shared<diagnosis::ClusterStatus>(*builder.lastStatus);
         lost->connectionLostSince = builder.instant();
-        model.apply(builder.add(events::StatusUpdated{lost}).take());
+        model.apply(builder.add(events::StatusEvaluated{lost}).take());
         QCOMPARE(countPixels(grabImage(counts), theme().aliveFill), 0);
         QVERIFY2(counts.summaryText().contains("no response since "),
                  qPrintable(counts.summaryText()));

@@ -181,7 +181,7 @@ private Q_SLOTS:
         const auto dead = StatusBuilder().deadWithoutAddress("g", m_events.instant());
         probe("a", "g", Verdict::Unreachable);
         QVERIFY(matrixText().contains("7.0") && matrixText().contains("unreachable"));
-        deliver(m_events.add(events::StatusUpdated{dead}));
+        deliver(m_events.add(events::StatusEvaluated{dead}));
         QVERIFY(!matrixText().contains("7.0") && !matrixText().contains("unreachable"));
         QVERIFY(matrixText().contains("3.0") && matrixText().contains("dead"));
         QVERIFY(button("failedProbes").isHidden());
@@ -208,7 +208,7 @@ private Q_SLOTS:
         probe("b", "d");
         m_page->selectPair("b", "a");
         deliver(m_events.add(
-            events::StatusUpdated{StatusBuilder().partitionGroups({{"a", "c"}, {"b", "d"}})}));
+            events::StatusEvaluated{StatusBuilder().partitionGroups({{"a", "c"}, {"b", "d"}})}));
         QCOMPARE(m_page->matrix().selectedColumn(), 2);
         QVERIFY(text("cellExplanation").contains("skips a pair"));
         QVERIFY(text("compareCoverage").contains("may be skipped"));

@@ -37,7 +37,7 @@ class OverviewViewTest : public QObject {
         return label != nullptr && label->isVisible() ? label->text() : QString();
     }
     void apply(const diagnosis::ClusterStatusRef& status) {
-        m_model.apply(EventBuilder().add(events::StatusUpdated{status}).take());
+        m_model.apply(EventBuilder().add(events::StatusEvaluated{status}).take());
     }
 
 private Q_SLOTS:

@@ -26,7 +26,7 @@ class HeadlineBarTest : public QObject {
     HeadlineBar* m_bar = nullptr;
 
     void applyStatus(const StatusBuilder& status) {
-        m_model.apply(m_builder.add(events::StatusUpdated{status}).take());
+        m_model.apply(m_builder.add(events::StatusEvaluated{status}).take());
     }
     QColor background() const { return grabImage(*m_bar).pixelColor(4, 4); }
 

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(label("statusHealth").text().startsWith("1 member view"));
         StatusBuilder lost;
         lost.connectionLost(builder.instant());
-        m_status.apply(builder.after(1000).add(events::StatusUpdated{lost}).take());
+        m_status.apply(builder.after(1000).add(events::StatusEvaluated{lost}).take());
         QVERIFY(label("statusHealth").text().startsWith("No response since"));
     }
 
@@ -139,7 +139,7 @@ private Q_SLOTS:
         auto status = std::make_shared<diagnosis::ClusterStatus>();
         status->pools = {{"Consul", "LAN", {"dc1"}, 5, 3, 3, "s1", 2}};
         EventBuilder builder;
-        m_status.apply(builder.add(events::StatusUpdated{status}).take());
+        m_status.apply(builder.add(events::StatusEvaluated{status}).take());
         QVERIFY(label("statusCluster").text().startsWith("Consul LAN pool, datacenter dc1"));
         QVERIFY(label("statusCluster").toolTip().contains("last announced leader s1"));
     }
@@ -149,7 +149,7 @@ private Q_SLOTS:
         status->pools.resize(2);
         status->pools[0].application = status->pools[1].application = "Loki";
         EventBuilder builder;
-        m_status.apply(builder.add(events::StatusUpdated{status}).take());
+        m_status.apply(builder.add(events::StatusEvaluated{status}).take());
         QCOMPARE(label("statusCluster").text().count("Loki"), 1);
     }
 

@@ -104,7 +104,7 @@ private Q_SLOTS:
         diagnosis::NodeEvaluation member = *status->members[0].evaluation();
         member.undecodedParts = {{"nfl:2", 5400}, {"", 12}};
         status->members.edit(0) = {status->members[0].identity(), member};
-        applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
+        applyEvents(m_builder.add(swimscope::events::StatusEvaluated{status}));
         m_view->setNode("am-1");
         QCOMPARE(text("undecodedValue"), QStringLiteral("nfl:2, 5.4 kB\n12 B"));
         QVERIFY(!m_view->findChild<QLabel*>("undecodedValue")->isHidden());
@@ -131,7 +131,7 @@ private Q_SLOTS:
             swimscope::app_protocols::Tags{{"collectors/ring", "ACTIVE"}, {"zone", "z1"}};
         member.isRegistered = true;
         status->members.edit(0) = {status->members[0].identity(), member};
-        applyEvents(m_builder.add(swimscope::events::StatusUpdated{status}));
+        applyEvents(m_builder.add(swimscope::events::StatusEvaluated{status}));
         m_view->setNode("loki-1");
         QCOMPARE(text("metaGrid0Name"), "collectors/ring");
         QCOMPARE(text("metaGrid0"), "ACTIVE");

@@ -51,7 +51,7 @@ TEST_F(ColocatedPeer, RejoinsBackOffIfNoOtherNodeSurvives) {
 
 TEST_F(ColocatedPeer, LastSurvivorKeepsTheStatusCurrent) {
     killRemoteNodes();
-    const auto status = laptop.all<events::StatusUpdated>().back().status;
+    const auto status = laptop.all<events::StatusEvaluated>().back().status;
     EXPECT_FALSE(status->connectionLostSince);
     EXPECT_EQ(status->counts.dead, laptop.cluster.size());
 }

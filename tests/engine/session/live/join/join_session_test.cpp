@@ -83,7 +83,7 @@ TEST(JoinSession, ReportsEveryProbeInOrderWhileIdle) {
     auto& reports = pair.a.reports;
     // Exclude status events from the order check. They can be out of order, because a new status
     // replaces one that is still queued.
-    std::erase_if(reports, findEvent<events::StatusUpdated>);
+    std::erase_if(reports, findEvent<events::StatusEvaluated>);
     const auto ended = std::count_if(reports.begin(), reports.end(), [](const auto& report) {
         return findEvent<swim::ProbeAnswered>(report) || findEvent<swim::ProbeFailed>(report);
     });
@@ -288,7 +288,7 @@ TEST(JoinSession, RetriesSeedWithNoticeUntilItResponds) {
 
 /// Waits until `count` members are alive and each has been polled.
 bool awaitAlive(SessionHarness& session, std::size_t count) {
-    return session.awaitEvent<events::StatusUpdated>([&](const events::StatusUpdated& now) {
+    return session.awaitEvent<events::StatusEvaluated>([&](const events::StatusEvaluated& now) {
         const diagnosis::ClusterStatus& status = *now.status;
         return status.counts.alive == count && status.matrix.responderCount() == count;
     }) != nullptr;

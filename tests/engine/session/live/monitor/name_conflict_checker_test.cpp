@@ -41,7 +41,7 @@ protected:
     }
     std::size_t countStatuses(bool withDuplicate) const {
         return static_cast<std::size_t>(std::ranges::count_if(
-            laptop.all<events::StatusUpdated>(),
+            laptop.all<events::StatusEvaluated>(),
             [&](const auto& update) { return hasDuplicate(*update.status) == withDuplicate; }));
     }
 

@@ -52,8 +52,8 @@ TEST(ObserveSession, PollsAllMembersWithoutBeingListed) {
 TEST(ObserveSession, PingsANodeOnRequestUnlessTcpOnly) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
-    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
-        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusEvaluated>(
+        [](const events::StatusEvaluated& now) { return now.status->counts.alive == 2; }));
     ASSERT_TRUE(observing.execute(SetModeCommand{AccessMode::Observe}).ok);
     const swim::CommandResult acked = observing.execute(PingCommand{"two"});
     EXPECT_TRUE(acked.ok);
@@ -67,8 +67,8 @@ TEST(ObserveSession, PingsANodeOnRequestUnlessTcpOnly) {
 TEST(ObserveSession, ListsMembersWithVerdicts) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
-    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
-        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusEvaluated>(
+        [](const events::StatusEvaluated& now) { return now.status->counts.alive == 2; }));
     EXPECT_EQ(observing.execute(MembersCommand{}).text, "2 nodes: 2 alive");
     const auto* listing = observing.awaitEvent<events::MemberListing>();
     ASSERT_TRUE(listing);
@@ -87,17 +87,17 @@ TEST(ObserveSession, AcknowledgesADeadNodeFromTheHistory) {
     LiveSettings settings = observerSettings(addressOf(survivor));
     SessionHarness observing(settings, {.history = makeHistory("gone", "127.0.0.1:1")});
     const auto isDead = [](bool acknowledged) {
-        return [=](const events::StatusUpdated& now) {
+        return [=](const events::StatusEvaluated& now) {
             const diagnosis::MemberStatus* stopped = now.status->find("gone");
             return now.status->find("stays") && stopped &&
                    stopped->verdict() == diagnosis::Verdict::Dead &&
                    stopped->isAcknowledged() == acknowledged;
         };
     };
-    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>(isDead(false)));
+    EXPECT_TRUE(observing.awaitEvent<events::StatusEvaluated>(isDead(false)));
     EXPECT_FALSE(observing.execute(AcknowledgeCommand{"stays"}).ok);
     EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone"}).ok);
-    EXPECT_TRUE(observing.awaitEvent<events::StatusUpdated>(isDead(true)));
+    EXPECT_TRUE(observing.awaitEvent<events::StatusEvaluated>(isDead(true)));
     EXPECT_TRUE(observing.execute(AcknowledgeCommand{"gone", /*acknowledged=*/false}).ok);
     observing.end();
 }
@@ -118,8 +118,8 @@ TEST(ObserveSession, RejectsCommandsThatNeedLocalNode) {
 TEST(ObserveSession, TcpOnlyModeConfirmsMeasurementOnce) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
-    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
-        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusEvaluated>(
+        [](const events::StatusEvaluated& now) { return now.status->counts.alive == 2; }));
     const swim::CommandResult question = observing.execute(ConnectivityCommand{});
     EXPECT_FALSE(question.ok);
     EXPECT_NE(question.text.find("4 UDP packets to 2 nodes"), std::string::npos) << question.text;
@@ -130,8 +130,8 @@ TEST(ObserveSession, TcpOnlyModeConfirmsMeasurementOnce) {
 TEST(ObserveSession, ConnectionStateShowsRunningMeasurement) {
     TwoNodes two;
     SessionHarness observing(observerSettings(addressOf(two.a)));
-    ASSERT_TRUE(observing.awaitEvent<events::StatusUpdated>(
-        [](const events::StatusUpdated& now) { return now.status->counts.alive == 2; }));
+    ASSERT_TRUE(observing.awaitEvent<events::StatusEvaluated>(
+        [](const events::StatusEvaluated& now) { return now.status->counts.alive == 2; }));
     observing.clearEvents();
     EXPECT_TRUE(observing.execute(ConnectivityCommand{/*confirmed=*/true}).ok);
     const auto measures = [](std::uint32_t members) {
