@@ -9,7 +9,7 @@
 #include "engine/session/live/join/cluster_filter.h"
 #include "engine/session/live/join/join_planner.h"
 #include "engine/session/live/join/local_member_view.h"
-#include "engine/session/live/join/warnings.h"
+#include "engine/session/live/join/setup_warning_detector.h"
 #include "engine/session/live/monitor/cluster_monitor.h"
 
 namespace swimscope::session {

@@ -1,4 +1,4 @@
-#include "engine/session/live/join/warnings.h"
+#include "engine/session/live/join/setup_warning_detector.h"
 
 #include <algorithm>
 #include <utility>
