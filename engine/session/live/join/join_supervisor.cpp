@@ -21,22 +21,6 @@ swim::CommandResult makeResult(bool ok, base::LocalizedText text) {
     return {/*id=*/0, /*final=*/true, ok, std::move(text), {}};
 }
 
-std::optional<base::Phrase> describeAppMismatch(const std::string& configured,
-                                                const std::string& detected) {
-    if (configured == "auto" || usesSerfProtocol(configured) == usesSerfProtocol(detected)) {
-        return std::nullopt;
-    }
-    if (usesSerfProtocol(detected)) {
-        return base::phrase(
-            "The cluster uses Serf, but the local node is configured for plain memberlist, so "
-            "their messages are incompatible. Set the application to \"auto\" to match the "
-            "cluster.");
-    }
-    return base::phrase(
-        "The cluster uses plain memberlist, but the local node is configured for Serf, so their "
-        "messages are incompatible. Set the application to \"auto\" to match the cluster.");
-}
-
 std::vector<std::string> uniteSeeds(std::vector<std::string> seeds,
                                     const std::vector<std::string>& more) {
     for (const std::string& seed : more) {
@@ -205,9 +189,7 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
     if (!hasPeers()) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
-    if (const auto warning = describeAppMismatch(settings.app, m_detectedApp)) {
-        notifyOnce(NoticeSeverity::Warning, *warning);
-    }
+    m_notifier.reportAppMismatch(m_detectedApp);
     JoinFacts facts{.view = view,
                     .otherViews = std::vector(views.begin() + 1, views.end()),
                     .ackFormat = m_facts.ackFormat,
@@ -468,7 +450,7 @@ bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& m
             return false;
         }
     }
-    logRisks(planned.plan);
+    m_notifier.reportRisks(planned.plan);
     return true;
 }
 
@@ -487,11 +469,7 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
     }
     m_node = *std::move(node);
     m_silence.emplace(now(), *m_node, m_monitor);
-    if (const events::SessionStarted started = m_node->describe();
-        started.name != m_started.name || started.address != m_started.address ||
-        started.app != m_started.app) {
-        reportStarted(started);
-    }
+    m_notifier.reportNodeIdentity(m_node->describe());
     m_attempt.hasJoined = listSeeds().empty();
     m_node->start(now());
     return true;
@@ -522,8 +500,7 @@ base::Status JoinSupervisor::prepare() {
     if (!node) {
         return node.failure();
     }
-    m_started = (*node)->describe();
-    m_started.app = "auto";
+    m_notifier.setPreparedIdentity((*node)->describe());
     return {};
 }
 
@@ -538,7 +515,7 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request) {
     m_request = std::move(request);
     m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
     if (!listSeeds().empty()) {
-        reportStarted(m_started);
+        m_notifier.reportIdentity();
         m_peers.addResponding(*m_formerMembers);
     }
     restart(now);
@@ -954,48 +931,6 @@ JoinStateInputs JoinSupervisor::reportState() {
         m_node->setAdmitted(now(), m_connection.state().kind != ConnectionKind::Refused);
     }
     return inputs;
-}
-
-void JoinSupervisor::reportStarted(const events::SessionStarted& started) {
-    m_started = started;
-    m_outbox.report(started);
-    const AddressChoice& address = m_address.choice();
-    if (address.warning) {
-        notifyOnce(NoticeSeverity::Warning, *address.warning);
-    }
-    if (address.note && m_node) {
-        notifyOnce(NoticeSeverity::Info, *address.note);
-    }
-    const std::uint16_t wanted = m_config.listen.front().port;
-    if (m_node && wanted != 0 && m_address.bound().port != wanted) {
-        notifyOnce(NoticeSeverity::Warning,
-                   base::phrase("Port {0} is in use, so the local node listens on port {1}. Check "
-                                "that the firewall allows inbound UDP and TCP on that port.",
-                                wanted, m_address.bound().port));
-    }
-}
-
-void JoinSupervisor::logRisks(const events::JoinPlan& plan) {
-    // The question for one risk lists all risks of the plan.
-    const bool isAccepted = std::ranges::any_of(plan.risks, [this](const events::JoinRisk& risk) {
-        return m_config.settings.acceptedRisks.contains(risk.kind);
-    });
-    for (const events::JoinRisk& risk : plan.risks) {
-        if (risk.kind == JoinRiskKind::Application) {
-            notifyOnce(NoticeSeverity::Warning, risk.text, isAccepted);
-        } else if (events::listProgramRisks().contains(risk.kind)) {
-            notifyOnce(isAccepted ? NoticeSeverity::Notice : NoticeSeverity::Info, risk.text,
-                       isAccepted);
-        }
-    }
-}
-
-void JoinSupervisor::notifyOnce(NoticeSeverity severity, const base::Phrase& text, bool isRoutine) {
-    if (std::ranges::count(m_notices, text) == 0) {
-        m_notices.push_back(text);
-        m_outbox.report(
-            events::SessionNotice{.severity = severity, .text = text, .isRoutine = isRoutine});
-    }
 }
 
 }  // namespace swimscope::session

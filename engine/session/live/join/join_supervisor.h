@@ -10,6 +10,7 @@
 #include "engine/session/live/join/graceful_leave.h"
 #include "engine/session/live/join/join_checks.h"
 #include "engine/session/live/join/join_crash_detector.h"
+#include "engine/session/live/join/join_notifier.h"
 #include "engine/session/live/join/join_trial.h"
 #include "engine/session/live/join/local_node.h"
 #include "engine/session/live/join/peer_tracker.h"
@@ -174,11 +175,6 @@ private:
     bool hasPeers() const { return m_node && m_node->hasPeers(); }
     /// Reports the connection state if it has changed, and returns its inputs.
     JoinStateInputs reportState();
-    void reportStarted(const events::SessionStarted& started);
-    /// Logs the risks, because the user may not have been asked.
-    void logRisks(const events::JoinPlan& plan);
-    void notifyOnce(events::SessionNotice::Severity severity, const base::Phrase& text,
-                    bool isRoutine = false);
     base::Instant now() const { return m_inbox.now(); }
 
     CurrentSettings& m_settings;
@@ -214,8 +210,7 @@ private:
     std::optional<Result> m_result;
     bool m_isLeaving = false;
     JoinStateTracker m_connection;
-    events::SessionStarted m_started;
-    std::vector<base::Phrase> m_notices;
+    JoinNotifier m_notifier{m_config, m_address, m_outbox};
     swim::CommandId m_lastDialId = kLeaveId;
 
     // Discarded with the node.
