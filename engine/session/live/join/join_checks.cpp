@@ -34,6 +34,17 @@ private:
     const poller::PollerCommand m_stop;
 };
 
+/// Sets a flag until the end of the scope, which includes the cancellation of a task.
+class ScopedFlag {
+public:
+    ScopedFlag(bool& flag, bool value) : m_flag(flag) { m_flag = value; }
+    ScopedFlag(const ScopedFlag&) = delete;
+    ~ScopedFlag() { m_flag = false; }
+
+private:
+    bool& m_flag;
+};
+
 bool isSwimscopeRow(const poller::ViewRow* row) {
     return row != nullptr && app_protocols::isSwimscope(row->identity->meta());
 }
@@ -269,6 +280,7 @@ io::Task<std::optional<base::Phrase>> JoinChecks::checkSerfName(std::string name
 }
 
 io::Task<> JoinChecks::checkUdp(JoinFacts& facts, bool samplesAck, bool checksInbound) {
+    const ScopedFlag progress(m_isCheckingInbound, checksInbound);
     std::optional<ScopedProbe> pings;
     std::optional<ScopedProbe> reverseProbes;
     if (samplesAck) {

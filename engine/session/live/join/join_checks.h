@@ -49,6 +49,8 @@ public:
     /// replaces `facts.ackFormat`. With `checksInbound`, the lack of a reverse probe sets
     /// `facts.isUdpBlocked`.
     io::Task<> checkUdp(JoinFacts& facts, bool samplesAck, bool checksInbound);
+    /// Returns true while a checkUdp() with `checksInbound` is in progress.
+    bool isCheckingInbound() const { return m_isCheckingInbound; }
     /// Returns once a risk of `plan` may have ended by itself. Never returns if no risk can.
     io::Task<> awaitRiskChange(const events::JoinPlan& plan);
 
@@ -66,6 +68,7 @@ private:
     SeedDiagnoser& m_diagnoser;
     /// The target of each fetch. A fetch from a silent host outlasts several retries.
     std::map<poller::PollerCommandId, std::string> m_pendingFetches;
+    bool m_isCheckingInbound = false;
 };
 
 }  // namespace swimscope::session

@@ -77,6 +77,52 @@ JoinSupervisor::JoinSupervisor(CurrentSettings& settings, Environment& environme
       m_formerMembers(std::make_shared<KnownNodes>(*formerMembers)),
       m_address(m_config, environment) {}
 
+// The phase
+
+const JoinSupervisor::Result* JoinSupervisor::result() const {
+    const auto* ended = std::get_if<Ended>(&m_phase);
+    return ended ? &ended->result : nullptr;
+}
+
+bool JoinSupervisor::isLeaving() const {
+    return isInPhase<Leaving>() || std::get_if<Left>(result()) != nullptr;
+}
+
+bool JoinSupervisor::isExcluded() const {
+    const auto* member = std::get_if<Member>(&m_phase);
+    return member && member->isExcluded;
+}
+
+void JoinSupervisor::setExcluded(bool isExcluded) {
+    if (auto* member = std::get_if<Member>(&m_phase)) {
+        member->isExcluded = isExcluded;
+    }
+}
+
+void JoinSupervisor::awaitConsent(const events::JoinPlan& plan) {
+    if (m_node) {
+        // A peer could still contact the node of an earlier dial, and so join it without consent.
+        stopNode();
+    }
+    if (!isInPhase<Ended>()) {
+        m_phase = AwaitingConsent{plan};
+    }
+}
+
+void JoinSupervisor::discardPendingPlan() {
+    if (isInPhase<AwaitingConsent>()) {
+        m_phase = Connecting{};
+    }
+}
+
+void JoinSupervisor::markJoined() {
+    if (isInPhase<Connecting>()) {
+        m_phase = Member{};
+    } else if (auto* leaving = std::get_if<Leaving>(&m_phase)) {
+        leaving->hasJoined = true;
+    }
+}
+
 // The sequences
 
 io::Task<> JoinSupervisor::runAttempt() {
@@ -86,7 +132,7 @@ io::Task<> JoinSupervisor::runAttempt() {
         const PlannedJoin planned =
             planJoin(m_config, {.hasSuspectedCrash = m_crashes.hasSuspectedCrash()});
         if (planned.plan.needsConsent()) {
-            m_attempt.pendingPlan = planned.plan;
+            awaitConsent(planned.plan);
         } else {
             startNode(planned.setup);
         }
@@ -97,7 +143,7 @@ io::Task<> JoinSupervisor::runAttempt() {
         co_await m_checks.awaitAnySeed(m_request.seeds);
     }
     base::Duration backoff = kSeedBackoffMin;
-    while (!m_result) {
+    while (!isInPhase<Ended>()) {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
                                .formerMembers = m_formerMembers,
@@ -105,7 +151,7 @@ io::Task<> JoinSupervisor::runAttempt() {
                                .comparesSeeds = !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
         if (selector.isClusterReplaced()) {
-            m_result = ClusterReplaced{};
+            m_phase = Ended{ClusterReplaced{}};
             co_return;
         }
         if (selector.best()->tcpOnly) {
@@ -117,11 +163,14 @@ io::Task<> JoinSupervisor::runAttempt() {
             continue;
         }
         const std::optional<PlannedJoin> planned = co_await obtainPlan(selector);
+        if (hasPeers()) {
+            // A peer has contacted the node of an earlier dial.
+            co_return;
+        }
         if (!planned) {
             continue;
         }
-        // A peer may have contacted the node of an earlier dial.
-        if (hasPeers() || !provideNode(*planned, *m_formerMembers)) {
+        if (!provideNode(*planned, *m_formerMembers)) {
             co_return;
         }
         const std::vector targets = listDialTargets(selector);
@@ -152,7 +201,7 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (namesake) {
         const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
         if (isRunning) {
-            m_result = NameConflict{*namesake};
+            m_phase = Ended{NameConflict{*namesake}};
             co_return std::nullopt;
         }
     }
@@ -164,14 +213,14 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (!isConfirmed) {
         co_return std::nullopt;
     }
-    if (planned.plan.needsConsent()) {
+    if (planned.plan.needsConsent() && !hasPeers()) {
         // acceptPlan() repeats the attempt, because the cluster can change until then.
-        m_attempt.pendingPlan = planned.plan;
+        awaitConsent(planned.plan);
         reportState();
         co_await m_checks.awaitRiskChange(planned.plan);
         co_return std::nullopt;
     }
-    m_attempt.pendingPlan.reset();
+    discardPendingPlan();
     if (namesake) {
         // Peers reject a new address for a live name (protocol.md 4.4). If the old address belongs
         // to this host, the acks of a new node would keep the old entry alive.
@@ -212,10 +261,9 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
         !usesSerfProtocol(settings.app) && isUnknownProgram(*view, settings.name);
     const bool isUdpWaived =
         settings.app != "auto" || settings.acceptedRisks.contains(JoinRiskKind::InboundUdp);
-    m_attempt.isCheckingUdp =
+    const bool checksInbound =
         !isUdpWaived && !hasPeers() && poller::supportsReverseProbes(view->rows);
-    co_await m_checks.checkUdp(facts, samplesAck, m_attempt.isCheckingUdp);
-    m_attempt.isCheckingUdp = false;
+    co_await m_checks.checkUdp(facts, samplesAck, checksInbound);
     facts.hasSeenBroadcast = m_monitor.hasSeenBroadcast();
     if (hasPeers()) {
         facts.fixedSetup = m_node->setup();
@@ -265,7 +313,7 @@ io::Task<swim::CommandResult> JoinSupervisor::pushPull(std::vector<std::string> 
 }
 
 io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
-    m_attempt.isExcluded = false;
+    setExcluded(false);
     const swim::CommandResult dialed = co_await dial(targets, allowsMerge());
     if (!dialed.ok) {
         m_diagnoser.diagnose(targets, dialed.text.phrase());
@@ -294,13 +342,13 @@ io::Task<> JoinSupervisor::runSeedRecheck() {
         co_return;
     }
     if (m_config.settings.allowMerge || !std::ranges::all_of(*polled, isForeign)) {
-        m_attempt.isExcluded = true;
+        setExcluded(true);
     } else if (!m_acceptsAnyPeer) {
         ClusterReplaced replaced;
         replaced.members.add(
             selectIdentifyingNodes(listPeers(*polled->front(), m_config.settings.name)));
         co_await leaveGracefully(*m_node, m_peers, m_inbox, /*isRefused=*/false);
-        m_result = std::move(replaced);
+        m_phase = Ended{std::move(replaced)};
     }
 }
 
@@ -308,7 +356,7 @@ io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
     swim::CommandResult result = co_await joinThrough(command);
     reportState();
     reply(std::move(result));
-    if (!m_attempt.hasJoined && !m_result) {
+    if (isInPhase<Connecting>()) {
         co_await runAttempt();
     }
 }
@@ -365,7 +413,7 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
             co_return repeated;
         }
         if (!provideNode(planned, *members)) {
-            co_return makeResult(false, std::get<Failed>(*m_result).reason);
+            co_return makeResult(false, std::get<Failed>(*result()).reason);
         }
     }
 
@@ -386,7 +434,7 @@ io::Task<> JoinSupervisor::runLeave() {
     const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
     LeaveProgress leave{makeResult(
         true, base::phrase("No leave message was sent because the local node had no peers."))};
-    if (m_node && !m_attempt.hasJoined) {
+    if (m_node && !std::get<Leaving>(m_phase).hasJoined) {
         // A seed may be adding the node right now.
         co_await m_inbox.receive<swim::PushPullDone>(now() + kSeedPollValidity);
     }
@@ -398,7 +446,7 @@ io::Task<> JoinSupervisor::runLeave() {
 
     swim::CommandResult& result = leave.result;
     const bool wasSent = result.elapsed.has_value();
-    const bool hasJoined = m_attempt.hasJoined ? !isRefused : m_peers.hadPeers();
+    const bool hasJoined = std::get<Leaving>(m_phase).hasJoined ? !isRefused : m_peers.hadPeers();
     const bool needsAck = m_node ? wasSent : m_peers.hasRespondingPeer(*m_formerMembers);
     base::LocalizedText summary = base::phrase("Left the cluster.");
     if (!wasSent && !hasJoined) {
@@ -416,7 +464,7 @@ io::Task<> JoinSupervisor::runLeave() {
         result.text = base::phrase(
             "No peer acknowledged the leave message. Peers may mark the local node as dead.");
     }
-    m_result = Left{result.ok && (m_node || !hasJoined) ? summary : result.text};
+    m_phase = Ended{Left{result.ok && (m_node || !hasJoined) ? summary : result.text}};
     reply(std::move(result));
 }
 
@@ -464,13 +512,15 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
     }
     auto node = makeNode(setup);
     if (!node) {
-        m_result = Failed{node.error().phrase()};
+        m_phase = Ended{Failed{node.error().phrase()}};
         return false;
     }
     m_node = *std::move(node);
     m_silence.emplace(now(), *m_node, m_monitor);
     m_notifier.reportNodeIdentity(m_node->describe());
-    m_attempt.hasJoined = listSeeds().empty();
+    if (listSeeds().empty()) {
+        markJoined();
+    }
     m_node->start(now());
     return true;
 }
@@ -487,7 +537,11 @@ void JoinSupervisor::stopNode() {
     m_silence.reset();
     m_node.reset();
     m_peers.handleNodeStop();
-    m_attempt = {};
+    if (isInPhase<Leaving>()) {
+        m_phase = Leaving{};
+    } else if (!isInPhase<Ended>()) {
+        m_phase = Connecting{};
+    }
 }
 
 // Commands
@@ -533,7 +587,7 @@ void JoinSupervisor::stop(base::Instant now) {
 
 void JoinSupervisor::restart(base::Instant now) {
     stop(now);
-    m_result.reset();
+    m_phase = Connecting{};
     m_refused.reset();
     if (m_peers.hadPeers()) {
         // Peers list the destroyed node as failed until the next one joins, which is no finding.
@@ -547,7 +601,7 @@ void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand com
     m_inbox.setTime(now);
     cancelTask();
     m_refused.reset();
-    m_attempt.pendingPlan.reset();
+    discardPendingPlan();
     if (!m_request.seeds.empty()) {
         // The command replaces an earlier one, which may have led to another cluster.
         m_request = {};
@@ -583,9 +637,9 @@ void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const M
     } else {
         m_outbox.reply(id, true, base::phrase("The local node will join with this change"));
     }
-    if (m_attempt.pendingPlan) {
-        m_attempt.pendingPlan = planJoin(m_config, currentFacts()).plan;
-        if (m_attempt.pendingPlan->needsConsent()) {
+    if (auto* awaiting = std::get_if<AwaitingConsent>(&m_phase)) {
+        awaiting->plan = planJoin(m_config, currentFacts()).plan;
+        if (awaiting->plan.needsConsent()) {
             reportState();
         } else {
             restart(now);
@@ -597,24 +651,23 @@ void JoinSupervisor::retry(base::Instant now) {
     m_inbox.setTime(now);
     m_diagnoser.cancel();
     m_monitor.pollNow(now);
-    if (m_attempt.pendingPlan && m_attempt.pendingPlan->hasRisk(JoinRiskKind::InboundUdp)) {
+    const auto* awaiting = std::get_if<AwaitingConsent>(&m_phase);
+    if (awaiting && awaiting->plan.hasRisk(JoinRiskKind::InboundUdp)) {
         // The reverse probes may have been stopped, so only a new check can end this risk.
         restart(now);
-    } else if (m_attempt.hasJoined && m_connection.state().kind == ConnectionKind::Refused) {
-        m_attempt.isExcluded = true;
+    } else if (m_connection.state().kind == ConnectionKind::Refused) {
+        setExcluded(true);
     }
 }
 
 void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
     m_inbox.setTime(now);
-    if (m_result) {
+    if (isInPhase<Ended>()) {
         // After a name conflict, a leave would remove the other node.
         stop(now);
-        m_result.reset();
     }
-    m_isLeaving = true;
+    m_phase = Leaving{.hasJoined = isInPhase<Member>()};
     m_refused.reset();
-    m_attempt.pendingPlan.reset();
     cancelTask();
     m_taskCommand = id;
     m_task = runLeave();
@@ -623,7 +676,6 @@ void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
 void JoinSupervisor::cancelTask() {
     m_task = {};
     m_inbox.clear();
-    m_attempt.isCheckingUdp = false;
     reply(makeResult(false, base::phrase("Cannot join: the command was interrupted")));
 }
 
@@ -659,7 +711,7 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
 }
 
 void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
-    if (!m_node || m_isLeaving || m_node->node().hasLeft()) {
+    if (!m_node || isLeaving() || m_node->node().hasLeft()) {
         return;
     }
     m_silence->handlePoll(now());
@@ -671,7 +723,8 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
     if (matches && m_detectedApp.empty()) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
-    const bool isIdleMember = hasPeers() && !m_attempt.isExcluded && !m_task.isPending();
+    const bool isIdleMember =
+        isInPhase<Member>() && hasPeers() && !isExcluded() && !m_task.isPending();
     const bool isSeed = m_monitor.poller().isAddressOf(listSeeds(), view->address);
     if (isIdleMember && isSeed && m_node->filter().isApplicationElsewhere(*view)) {
         m_task = runSeedRecheck();
@@ -680,22 +733,22 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
         m_facts.view = view;
     }
     const bool isMergeSeed = m_config.settings.allowMerge && isSeed;
-    if (!m_attempt.hasJoined || (!matches && !isMergeSeed)) {
+    if (!isInPhase<Member>() || (!matches && !isMergeSeed)) {
         return;
     }
     const bool isNameTaken = m_connection.state().listedBy == 0 && findNamesake(*view);
     // A new attempt would repeat a failed trial with the next member.
     const bool isSeparated = !m_trial && m_peers.isSeparatedFrom(m_node->node(), *view);
     if (isSeparated || (isNameTaken && !m_acceptsAnyPeer)) {
-        m_attempt.isExcluded = true;
+        setExcluded(true);
     }
-    if (m_attempt.isExcluded && m_acceptsAnyPeer && !m_task.isPending()) {
+    if (isExcluded() && m_acceptsAnyPeer && !m_task.isPending()) {
         std::vector<std::string> targets;
         if (matches) {
             targets.push_back(formatSeed(listSeeds(), view->address));
         }
         redial(view, allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
-    } else if (matches && !m_attempt.isExcluded && !m_trial) {
+    } else if (matches && !isExcluded() && !m_trial) {
         m_peers.announceIfUnlisted(now(), *m_node, *view);
     }
 }
@@ -716,7 +769,7 @@ void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event
     m_inbox.setTime(now);
     m_peers.handleNodeEvent(event);
     if (hasPeers()) {
-        m_attempt.hasJoined = true;
+        markJoined();
     }
     if (const auto* result = std::get_if<swim::CommandResult>(&event); result && result->final) {
         m_inbox.post(*result);
@@ -738,24 +791,21 @@ void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event
 }
 
 void JoinSupervisor::handleNameClaim(const base::Endpoint& claimant) {
-    if (!m_isLeaving) {
-        m_result = NameConflict{claimant, /*isClaimed=*/true};
+    if (!isLeaving()) {
+        m_phase = Ended{NameConflict{claimant, /*isClaimed=*/true}};
     }
 }
 
 void JoinSupervisor::handleResume(base::Instant now) {
     m_inbox.setTime(now);
-    if (m_result) {
-        return;
-    }
-    if (m_isLeaving) {
+    if (isInPhase<Leaving>()) {
         const auto command = std::exchange(m_taskCommand, std::nullopt);
         stop(now);
         m_taskCommand = command;
         m_task = runLeave();
-    } else if (m_acceptsAnyPeer && m_attempt.hasJoined) {
-        m_attempt.isExcluded = true;
-    } else if (!m_attempt.pendingPlan) {
+    } else if (m_acceptsAnyPeer && isInPhase<Member>()) {
+        setExcluded(true);
+    } else if (isInPhase<Connecting>() || isInPhase<Member>()) {
         restart(now);
     }
 }
@@ -766,7 +816,7 @@ void JoinSupervisor::tick(base::Instant now) {
         m_node->tick(now);
     }
     const JoinStateInputs inputs = reportState();
-    if (!m_node || m_isLeaving || m_result) {
+    if (!m_node || isInPhase<Leaving>() || isInPhase<Ended>()) {
         return;
     }
     if (m_node->node().hasLeft()) {
@@ -791,10 +841,10 @@ void JoinSupervisor::tick(base::Instant now) {
         m_peers.assumeListed(now);
     }
     if (!m_trial && m_peers.detectRemoval(now, m_node->filter())) {
-        m_attempt.isExcluded = true;
+        setExcluded(true);
     }
     const bool isIsolated = m_silence->probeAndCheckIsolation(now, inputs);
-    if (m_acceptsAnyPeer || !m_attempt.hasJoined) {
+    if (m_acceptsAnyPeer || !isInPhase<Member>()) {
         return;
     }
     if (isIsolated) {
@@ -803,7 +853,7 @@ void JoinSupervisor::tick(base::Instant now) {
             base::phrase("No traffic received from any peer. Stopping the local node so "
                          "that it does not spread false suspicions when it rejoins."));
     }
-    if (isIsolated || m_attempt.isExcluded || !m_node->hasPeers()) {
+    if (isIsolated || isExcluded() || !m_node->hasPeers()) {
         restart(now);
     }
 }
@@ -831,7 +881,8 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
     if (m_refused) {
         return &m_refused->plan;
     }
-    return m_attempt.pendingPlan ? &*m_attempt.pendingPlan : nullptr;
+    const auto* awaiting = std::get_if<AwaitingConsent>(&m_phase);
+    return awaiting ? &awaiting->plan : nullptr;
 }
 
 JoinFacts JoinSupervisor::currentFacts() const {
@@ -912,13 +963,13 @@ JoinStateInputs JoinSupervisor::reportState() {
         // Only a list that passes the trial completes the join.
         inputs.listedBy = 0;
     }
-    inputs.leaving = m_isLeaving;
-    if (m_isLeaving && m_result) {
-        inputs.leaveSummary = std::get<Left>(*m_result).summary.phrase();
+    inputs.leaving = isLeaving();
+    if (const auto* left = std::get_if<Left>(result())) {
+        inputs.leaveSummary = left->summary.phrase();
     }
     inputs.isFounder = listSeeds().empty();
     inputs.hasLostApplication = m_node && m_node->filter().hasLostApplication();
-    inputs.checkingInbound = m_attempt.isCheckingUdp;
+    inputs.checkingInbound = m_checks.isCheckingInbound();
     inputs.refusal = m_diagnoser.refusal();
     if (const events::JoinPlan* plan = pendingPlan()) {
         inputs.plan = *plan;
@@ -927,7 +978,7 @@ JoinStateInputs JoinSupervisor::reportState() {
     if (auto state = m_connection.update(now(), inputs)) {
         m_outbox.report(*std::move(state));
     }
-    if (m_node && !m_isLeaving) {
+    if (m_node && !isLeaving()) {
         m_node->setAdmitted(now(), m_connection.state().kind != ConnectionKind::Refused);
     }
     return inputs;

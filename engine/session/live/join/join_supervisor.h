@@ -22,10 +22,27 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 
 /// Adds a local node to an observing session for as long as the session is in Join mode.
 ///
-/// An *attempt* is one sequence: poll, check, plan, obtain consent, create the node, dial a seed
-/// and be a member; see runAttempt(). The node's name, address and protocol never change. A
-/// disturbance destroys the node without a leave and starts the next attempt, which waits for the
-/// cluster:
+///     Phase            Meaning                                        Local node
+///     Connecting       An attempt polls, checks, plans and dials.     From the first dial on
+///     AwaitingConsent  The plan has a risk that the user must accept. None
+///     Member           The node has had a peer, or has no seeds.      Runs
+///     Leaving          The node announces its leave.                  Runs, if there was one
+///     Ended            result() has the reason. The owner acts on it. May still run
+///
+///     Connecting      -> AwaitingConsent  The plan needs consent.
+///     AwaitingConsent -> Connecting       acceptPlan() or join(), or the risk has ended.
+///     Connecting      -> Member           The node has a peer, or starts without seeds.
+///     Member          -> Connecting       A disturbance; see below.
+///     any             -> Leaving          leave()
+///     any             -> Ended            The leave has ended, or see Result.
+///     Ended           -> Connecting       restart()
+///
+/// An *attempt* repeats its steps until the node is a member; see runAttempt(). A join() command
+/// takes the same steps once, also in the phase Member; see joinThrough(). If the command lacks
+/// consent, it fails without changing the phase.
+///
+/// The node's name, address and protocol never change. A *disturbance* destroys the node without a
+/// leave and starts the next attempt, which waits for the cluster:
 ///
 /// - This host was suspended for more than kSuspendGap, or has another address.
 /// - The node has lost all peers, or receives nothing from them (see SilenceDetector).
@@ -101,7 +118,8 @@ public:
 
     /// Returns null until an attempt has passed the checks, and between attempts.
     LocalNode* node() const { return m_node.get(); }
-    const std::optional<Result>& result() const { return m_result; }
+    /// Returns null unless the phase is Ended.
+    const Result* result() const;
     const JoinCommand& request() const { return m_request; }
     /// Returns the plan that waits for acceptPlan(), or null.
     const events::JoinPlan* pendingPlan() const;
@@ -116,6 +134,23 @@ public:
     bool isUdpBlocked() const;
 
 private:
+    struct Connecting {};
+    struct AwaitingConsent {
+        events::JoinPlan plan;
+    };
+    struct Member {
+        /// True if a poll or a suspend has shown that the cluster no longer has the node.
+        bool isExcluded = false;
+    };
+    struct Leaving {
+        /// True if the node that leaves was a member, or has had a peer since.
+        bool hasJoined = false;
+    };
+    struct Ended {
+        Result result;
+    };
+    using Phase = std::variant<Connecting, AwaitingConsent, Member, Leaving, Ended>;
+
     /// A command that has failed for lack of consent. acceptPlan() repeats it.
     struct RefusedCommand {
         events::JoinPlan plan;
@@ -124,6 +159,23 @@ private:
 
     void handleNodeEvent(base::Instant now, const swim::Event& event) override;
     void handleNameClaim(const base::Endpoint& claimant) override;
+
+    template <typename Wanted>
+    bool isInPhase() const {
+        return std::holds_alternative<Wanted>(m_phase);
+    }
+    /// Returns true from leave() on, also after the leave has ended.
+    bool isLeaving() const;
+    /// Returns true in the phase Member, if Member::isExcluded is set.
+    bool isExcluded() const;
+    /// Sets Member::isExcluded. Has no effect in another phase.
+    void setExcluded(bool isExcluded);
+    /// Destroys the node, and enters AwaitingConsent unless the phase is Ended.
+    void awaitConsent(const events::JoinPlan& plan);
+    /// Returns from AwaitingConsent to Connecting. Has no effect in another phase.
+    void discardPendingPlan();
+    /// Records that the node has a peer, or needs none.
+    void markJoined();
 
     /// Call this before starting a task. Fails the command of the canceled task.
     void cancelTask();
@@ -207,21 +259,13 @@ private:
     /// The values of the last node that has passed a JoinTrial.
     std::optional<ExposedValues> m_triedValues;
     std::optional<RefusedCommand> m_refused;
-    std::optional<Result> m_result;
-    bool m_isLeaving = false;
     JoinStateTracker m_connection;
     JoinNotifier m_notifier{m_config, m_address, m_outbox};
     swim::CommandId m_lastDialId = kLeaveId;
 
+    Phase m_phase;
+
     // Discarded with the node.
-    struct Attempt {
-        std::optional<events::JoinPlan> pendingPlan;
-        bool isCheckingUdp = false;
-        /// True once the node has had a peer, or if it has no seeds.
-        bool hasJoined = false;
-        /// True if a poll or a suspend has shown that the cluster no longer has the node.
-        bool isExcluded = false;
-    } m_attempt;
     std::unique_ptr<LocalNode> m_node;
     std::optional<SilenceDetector> m_silence;
     std::optional<JoinTrial> m_trial;
