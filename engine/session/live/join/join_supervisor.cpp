@@ -192,11 +192,10 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     const poller::MemberViewRef view = selector.best();
     const bool hasTwoClusters = selector.seedClusters().hasMultipleClusters();
     const std::vector views = selector.listViews(hasTwoClusters || allowsMerge());
-    const auto loopbackIp = selectLoopbackIp(m_config.settings, selector.seeds(), views);
     if (!m_node) {
         m_diagnoser.cancel();
-        m_address.selectFor(view->address.ip, loopbackIp);
     }
+    const auto loopbackIp = selectAddress(selector.seeds(), views);
     const std::optional<base::Endpoint> namesake = findNamesake(*view);
     if (namesake) {
         const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
@@ -206,18 +205,16 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
         }
     }
 
-    const PlannedJoin planned =
-        co_await checkAndPlan(views, loopbackIp, hasTwoClusters && !allowsMerge());
-    // A check that has timed out proves nothing if the seed has stopped.
-    const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
-    if (!isConfirmed) {
+    const std::optional<PlannedJoin> planned =
+        co_await checkAndPlan(selector, views, loopbackIp, hasTwoClusters && !allowsMerge());
+    if (!planned) {
         co_return std::nullopt;
     }
-    if (planned.plan.needsConsent() && !hasPeers()) {
+    if (planned->plan.needsConsent() && !hasPeers()) {
         // acceptPlan() repeats the attempt, because the cluster can change until then.
-        awaitConsent(planned.plan);
+        awaitConsent(planned->plan);
         reportState();
-        co_await m_checks.awaitRiskChange(planned.plan);
+        co_await m_checks.awaitRiskChange(planned->plan);
         co_return std::nullopt;
     }
     discardPendingPlan();
@@ -230,9 +227,18 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     co_return planned;
 }
 
-io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberViewRef> views,
-                                                   std::optional<base::IpAddress> loopbackIp,
-                                                   bool mergesClusters) {
+std::optional<base::IpAddress> JoinSupervisor::selectAddress(
+    const std::vector<std::string>& seeds, const std::vector<poller::MemberViewRef>& views) {
+    const auto loopbackIp = selectLoopbackIp(m_config.settings, seeds, views);
+    if (!m_node) {
+        m_address.selectFor(views.front()->address.ip, loopbackIp);
+    }
+    return loopbackIp;
+}
+
+io::Task<std::optional<PlannedJoin>> JoinSupervisor::checkAndPlan(
+    const SeedSelector& selector, std::vector<poller::MemberViewRef> views,
+    std::optional<base::IpAddress> loopbackIp, bool mergesClusters) {
     const LiveSettings& settings = m_config.settings;
     const poller::MemberViewRef view = views.front();
     if (!hasPeers()) {
@@ -270,7 +276,14 @@ io::Task<PlannedJoin> JoinSupervisor::checkAndPlan(std::vector<poller::MemberVie
     } else {
         m_facts = facts;
     }
-    co_return planJoin(m_config, facts);
+    const PlannedJoin planned = planJoin(m_config, facts);
+
+    // A check that has timed out proves nothing if the seed has stopped.
+    const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
+    if (!isConfirmed) {
+        co_return std::nullopt;
+    }
+    co_return planned;
 }
 
 io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seeds,
@@ -361,58 +374,65 @@ io::Task<> JoinSupervisor::runJoinCommand(JoinCommand command) {
     }
 }
 
+base::Result<std::vector<poller::MemberViewRef>> JoinSupervisor::selectNewClusters(
+    const JoinCommand& command, const std::vector<poller::MemberViewRef>& polled,
+    const std::shared_ptr<KnownNodes>& members) const {
+    const std::string& name = m_config.settings.name;
+    const ClusterFilter knownClusters(name, /*acceptsAnyPeer=*/false, members);
+    const ClusterFilter& filter = hasPeers() ? m_node->filter() : knownClusters;
+    std::vector<poller::MemberViewRef> clusters;
+    for (const poller::MemberViewRef& view : polled) {
+        if (const auto namesake = findNamesake(*view)) {
+            return base::Error{describeNameInUse(name, *namesake)};
+        }
+        const bool isForeign = filter.isForeign(*view);
+        if (isForeign && !command.allowMerge) {
+            return base::Error{describeForeignSeed(view->address)};
+        }
+        if (isForeign || (!hasPeers() && clusters.empty())) {
+            clusters.push_back(view);
+            members->add(selectIdentifyingNodes(listPeers(*view, name)));
+        }
+    }
+    return clusters;
+}
+
 io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& command) {
     const auto polled = co_await m_checks.pollSeeds(command.seeds);
     if (!polled) {
         co_return makeResult(false, polled.error());
     }
-    const std::string name = m_config.settings.name;
-    const auto loopbackIp = selectLoopbackIp(m_config.settings, command.seeds, *polled);
-    if (!m_node) {
-        m_address.selectFor(polled->front()->address.ip, loopbackIp);
-    }
-
-    // Keep one list of each cluster of which the node is not a member.
+    const auto loopbackIp = selectAddress(command.seeds, *polled);
     const bool wasAlone = !hasPeers();
     const auto members = std::make_shared<KnownNodes>(*m_sessionMembers);
-    const ClusterFilter knownClusters(name, /*acceptsAnyPeer=*/false, members);
-    std::vector<poller::MemberViewRef> clusters;
-    for (const poller::MemberViewRef& view : *polled) {
-        if (const auto namesake = findNamesake(*view)) {
-            co_return makeResult(false, describeNameInUse(name, *namesake));
-        }
-        const bool isForeign = (wasAlone ? knownClusters : m_node->filter()).isForeign(*view);
-        if (isForeign && !command.allowMerge) {
-            co_return makeResult(false, describeForeignSeed(view->address));
-        }
-        if (isForeign || (wasAlone && clusters.empty())) {
-            clusters.push_back(view);
-            members->add(selectIdentifyingNodes(listPeers(*view, name)));
-        }
+    const auto selected = selectNewClusters(command, *polled, members);
+    if (!selected) {
+        co_return makeResult(false, selected.error());
     }
+    const std::vector<poller::MemberViewRef>& clusters = *selected;
 
     if (!clusters.empty()) {
-        const PlannedJoin planned =
-            co_await checkAndPlan(clusters, loopbackIp, /*mergesClusters=*/false);
-        SeedSelector selector({.name = name, .seeds = command.seeds, .formerMembers = members});
+        SeedSelector selector(
+            {.name = m_config.settings.name, .seeds = command.seeds, .formerMembers = members});
         selector.handleView(clusters.front(), /*isSeed=*/true, m_monitor.status());
-        const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
-        if (!isConfirmed) {
+        const std::optional<PlannedJoin> planned =
+            co_await checkAndPlan(selector, clusters, loopbackIp, /*mergesClusters=*/false);
+        if (!planned) {
             co_return makeResult(
                 false, base::phrase("Cannot join through {0}: the node has stopped or left",
                                     clusters.front()->address.toString()));
         }
-        if (planned.plan.needsConsent()) {
+        if (planned->plan.needsConsent()) {
             // The command fails instead of waiting, so that a script receives a result.
-            m_refused = {planned.plan, command};
-            co_return makeResult(false, describeOpenRisks(planned.plan));
+            m_refused = {planned->plan, command};
+            co_return makeResult(false, describeOpenRisks(planned->plan));
         }
         if (wasAlone && hasPeers()) {
             // A peer has joined during the checks, and may belong to another cluster.
             const swim::CommandResult repeated = co_await joinThrough(command);
             co_return repeated;
         }
-        if (!provideNode(planned, *members)) {
+        if (!provideNode(*planned, *members)) {
             co_return makeResult(false, std::get<Failed>(*result()).reason);
         }
     }
@@ -480,7 +500,7 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
         m_settings, m_environment, m_monitor, m_outbox, listener, setup,
         std::make_shared<ClusterFilter>(setup.name, m_acceptsAnyPeer, m_sessionMembers));
     const base::Status status =
-        node->create(*std::move(transport), m_address.advertised(), m_incarnation);
+        node->create(*std::move(transport), m_address.advertised(), m_previousNode.incarnation);
     if (!status) {
         return status.failure();
     }
@@ -527,10 +547,10 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
 
 void JoinSupervisor::stopNode() {
     if (m_node) {
-        m_incarnation = m_node->node().timerSnapshot().incarnation;
+        m_previousNode.incarnation = m_node->node().timerSnapshot().incarnation;
         // A node that has had no peer has not continued the previous clocks.
-        m_node->protocol().advanceLamportTimes(m_lamportTimes);
-        m_lamportTimes = m_node->protocol().lamportTimes();
+        m_node->protocol().advanceLamportTimes(m_previousNode.lamportTimes);
+        m_previousNode.lamportTimes = m_node->protocol().lamportTimes();
         m_node->stop(now());
     }
     m_trial.reset();
@@ -783,7 +803,7 @@ void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event
         if (m_node->hasPeers()) {
             // A list has matched. Another Serf cluster would adopt these clocks from the first
             // request, and then drop its own events as too old.
-            m_node->protocol().advanceLamportTimes(m_lamportTimes);
+            m_node->protocol().advanceLamportTimes(m_previousNode.lamportTimes);
             m_peers.updateLastKnown(m_node->node());
         }
         m_inbox.post(*exchange);

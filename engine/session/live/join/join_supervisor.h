@@ -185,10 +185,17 @@ private:
     /// Returns a plan that needs no further consent for the list that `selector` has selected.
     /// Returns nullopt if the attempt must poll again or has a result().
     io::Task<std::optional<PlannedJoin>> obtainPlan(const SeedSelector& selector);
-    /// Plans the node for the first of `views`, with the risks of all of them.
-    io::Task<PlannedJoin> checkAndPlan(std::vector<poller::MemberViewRef> views,
-                                       std::optional<base::IpAddress> loopbackIp,
-                                       bool mergesClusters);
+    /// Selects the address of the next node, unless one runs. Returns its loopback IP, if it needs
+    /// one to reach the nodes of `views`.
+    std::optional<base::IpAddress> selectAddress(const std::vector<std::string>& seeds,
+                                                 const std::vector<poller::MemberViewRef>& views);
+    /// The check and the plan of an attempt or a command. Plans the node for the first of `views`,
+    /// with the risks of all of them. Returns nullopt if the seed of `selector` has stopped or left
+    /// during the checks.
+    io::Task<std::optional<PlannedJoin>> checkAndPlan(const SeedSelector& selector,
+                                                      std::vector<poller::MemberViewRef> views,
+                                                      std::optional<base::IpAddress> loopbackIp,
+                                                      bool mergesClusters);
     /// Returns the facts for a plan of the running node, or else of the next one.
     JoinFacts currentFacts() const;
     bool isProgramKnown() const;
@@ -204,6 +211,11 @@ private:
     io::Task<> runSeedRecheck();
     /// Interrupts the attempt for one joinThrough(), and continues it unless the node has joined.
     io::Task<> runJoinCommand(JoinCommand command);
+    /// Returns one of the `polled` lists for each cluster of which the node is not a member, and
+    /// adds their nodes to `members`. Fails if `command` must not join one of them.
+    base::Result<std::vector<poller::MemberViewRef>> selectNewClusters(
+        const JoinCommand& command, const std::vector<poller::MemberViewRef>& polled,
+        const std::shared_ptr<KnownNodes>& members) const;
     /// Tries once to join through the seeds of `command` only.
     io::Task<swim::CommandResult> joinThrough(const JoinCommand& command);
     io::Task<> runLeave();
@@ -254,8 +266,10 @@ private:
     /// view is null until a cluster has responded.
     JoinFacts m_facts;
     /// Peers ignore a message that is not newer than those of the previous node.
-    std::uint32_t m_incarnation = 0;
-    app_protocols::LamportTimes m_lamportTimes;
+    struct {
+        std::uint32_t incarnation = 0;
+        app_protocols::LamportTimes lamportTimes;
+    } m_previousNode;
     /// The values of the last node that has passed a JoinTrial.
     std::optional<ExposedValues> m_triedValues;
     std::optional<RefusedCommand> m_refused;
