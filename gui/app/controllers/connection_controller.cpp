@@ -145,60 +145,85 @@ bool ConnectionController::wouldEndMonitoring(const ClusterProfile& cluster) con
            describeTarget(cluster.settings) != describeTarget(m_cluster.settings);
 }
 
-QString ConnectionController::start(const ClusterProfile& cluster) {
-    m_pendingProfile.reset();
-    if (m_openWindow && wouldEndMonitoring(cluster)) {
-        const WindowChoice choice = chooseWindow(clusterName(), &m_window);
-        if (choice == WindowChoice::New) {
-            m_openWindow(cluster);
-        }
-        if (choice != WindowChoice::Current) {
-            return {};
-        }
-    }
-    m_sessionDoctor.cancel();
-    Q_EMIT diagnosingChanged();
-    // The bridge emits started() before start() returns, so the cluster name must be set first.
-    const ClusterProfile before = std::exchange(m_cluster, cluster);
-    resolveKubeContext(m_cluster.settings);
-    const bool isSameTarget = cluster.settings.hasSeeds() &&
-                              describeTarget(m_cluster.settings) == describeTarget(before.settings);
+bool ConnectionController::hasCurrentTarget(const ClusterProfile& cluster) const {
+    return cluster.settings.hasSeeds() &&
+           describeTarget(cluster.settings) == describeTarget(m_cluster.settings);
+}
+
+bool ConnectionController::isShowingCluster(const ClusterProfile& cluster) const {
     // Two profiles can have the same private address in different networks.
     const bool isOtherProfile =
-        !cluster.id.isEmpty() && !before.id.isEmpty() && cluster.id != before.id;
+        !cluster.id.isEmpty() && !m_cluster.id.isEmpty() && cluster.id != m_cluster.id;
+    if (isShowingFile() || isOtherProfile || !hasCurrentTarget(cluster)) {
+        return false;
+    }
     // After a failed attempt, the comparison is with the session before it.
-    const bool hasReachedCluster = m_bridge.status().hasReachedCluster();
-    const bool showsCluster = !isShowingFile() && (hasReachedCluster || !m_previousPeers.isEmpty());
-    const bool isSameCluster = isSameTarget && !isOtherProfile && showsCluster;
-    const NodeNames previousPeers =
-        hasReachedCluster && m_previousPeers.isEmpty() ? listPeers() : m_previousPeers;
+    return m_bridge.status().hasReachedCluster() || !m_previousPeers.isEmpty();
+}
+
+ClusterProfile ConnectionController::completeSettings(ClusterProfile cluster) const {
+    ConnectionSettings& settings = cluster.settings;
+    resolveKubeContext(settings);
     // Neither the dialog nor a profile stores --capture, so a reconnection keeps the previous pipe.
-    if (m_cluster.settings.capture.empty() && isSameTarget) {
-        m_cluster.settings.capture = before.settings.capture;
+    if (settings.capture.empty() && hasCurrentTarget(cluster)) {
+        settings.capture = m_cluster.settings.capture;
     }
-    m_cluster.settings.profileId = cluster.id;
-    m_cluster.settings.isProduction = cluster.production;
-    if (!m_cluster.settings.joinConsent) {
-        m_cluster.settings.joinConsent = m_store.findJoinConsent(m_cluster);
+    settings.profileId = cluster.id;
+    settings.isProduction = cluster.production;
+    if (!settings.joinConsent) {
+        settings.joinConsent = m_store.findJoinConsent(cluster);
     }
-    m_cluster.settings.clusterName = cluster.settings.isDemo() ? tr("Demo cluster") : clusterName();
-    m_measurementConfirmed = false;
-    QString error = m_bridge.start(m_sessionPrompts.prepare(m_cluster.settings), isSameCluster);
-    m_cluster.settings.clearPermissions();
-    if (!error.isEmpty()) {
-        if (m_bridge.isRunning()) {
-            m_cluster = before;
+    settings.clusterName = settings.isDemo() ? tr("Demo cluster") : profileDisplayName(cluster);
+    return cluster;
+}
+
+StartResult ConnectionController::start(const ClusterProfile& cluster) {
+    // This request supersedes an earlier one that is still waiting for its keys.
+    m_pendingProfile.reset();
+    if (m_openWindow && wouldEndMonitoring(cluster)) {
+        switch (chooseWindow(clusterName(), &m_window)) {
+            case WindowChoice::New:
+                m_openWindow(cluster);
+                return {StartResult::Kind::OpenedInNewWindow};
+            case WindowChoice::Canceled:
+                return {StartResult::Kind::Canceled};
+            case WindowChoice::Current:
+                break;
         }
-        return error;
     }
+    return replaceSession(completeSettings(cluster));
+}
+
+StartResult ConnectionController::replaceSession(const ClusterProfile& cluster) {
+    const bool isSameCluster = isShowingCluster(cluster);
+    const NodeNames previousPeers = m_previousPeers.isEmpty() ? listPeers() : m_previousPeers;
+    // The bridge emits started() before start() returns, and its receivers read the cluster.
+    const ClusterProfile before = std::exchange(m_cluster, cluster);
+    const QString error = m_bridge.start(m_sessionPrompts.prepare(cluster.settings), isSameCluster);
+    m_cluster.settings.clearPermissions();
+    if (!error.isEmpty() && m_bridge.isRunning()) {
+        // The previous session continues, so its prompts must show its own command again.
+        m_cluster = before;
+        m_sessionPrompts.prepare(before.settings);
+        return {StartResult::Kind::Failed, error};
+    }
+
+    // The previous session has ended, even if the new one has failed.
+    m_sessionDoctor.cancel();
+    Q_EMIT diagnosingChanged();
+    m_measurementConfirmed = false;
+    if (!error.isEmpty()) {
+        return {StartResult::Kind::Failed, error};
+    }
+
     m_joinConsent = m_cluster.settings.joinConsent.value_or(JoinConsent());
     m_requestedMode = cluster.settings.mode;
-    m_observeMode = std::min(m_requestedMode, AccessMode::Observe);
+    m_observeMode = m_requestedMode == AccessMode::Join ? AccessMode::Observe : m_requestedMode;
     m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
     m_previousPeers = isSameCluster ? previousPeers : NodeNames();
     m_storedDetails = {};
     Q_EMIT started(isSameCluster);
-    return {};
+    return {StartResult::Kind::Started};
 }
 
 void ConnectionController::rememberCluster() {
@@ -212,30 +237,33 @@ void ConnectionController::rememberCluster() {
     addToRecents();
 }
 
-void ConnectionController::addToRecents() {
-    ConnectionSettings settings = m_cluster.settings;
-    settings.mode = m_requestedMode;
-    // Another window may have added a cluster.
+void ConnectionController::reloadRecents() {
     if (m_persistent) {
         m_recents.restore();
     }
-    m_recents.add(m_cluster.id, settings, currentWallTime());
-    // Save now, so that the entry survives a crash.
+}
+
+void ConnectionController::editRecents(const std::function<void(RecentClusters&)>& edit) {
+    reloadRecents();
+    edit(m_recents);
     if (m_persistent) {
         m_recents.save();
     }
 }
 
+void ConnectionController::addToRecents() {
+    ConnectionSettings settings = m_cluster.settings;
+    settings.mode = m_requestedMode;
+    editRecents(
+        [&](RecentClusters& recents) { recents.add(m_cluster.id, settings, currentWallTime()); });
+}
+
 void ConnectionController::editRecentDetails(const std::function<void(RecentDetails&)>& edit) {
-    if (m_persistent) {
-        m_recents.restore();
-    }
-    RecentDetails details = m_recents.findDetails(m_cluster.id, m_cluster.settings);
-    edit(details);
-    m_recents.setDetails(m_cluster.id, m_cluster.settings, details);
-    if (m_persistent) {
-        m_recents.save();
-    }
+    editRecents([&](RecentClusters& recents) {
+        RecentDetails details = recents.findDetails(m_cluster.id, m_cluster.settings);
+        edit(details);
+        recents.setDetails(m_cluster.id, m_cluster.settings, details);
+    });
 }
 
 void ConnectionController::rememberClusterSize() {
@@ -258,9 +286,7 @@ void ConnectionController::rememberClusterSize() {
 
 std::optional<base::Bytes> ConnectionController::findTypedMetadata() {
     // Another window may have withdrawn the metadata after a crash.
-    if (m_persistent) {
-        m_recents.restore();
-    }
+    reloadRecents();
     return m_recents.findDetails(m_cluster.id, m_cluster.settings).joinMeta;
 }
 
@@ -369,8 +395,8 @@ void ConnectionController::reconnect(const ConnectionSettings& settings) {
         cluster.settings.joinConsent.reset();
         cluster.settings.isOneClick = true;
     }
-    if (const QString error = start(cluster); !error.isEmpty()) {
-        openDialog(cluster, error);
+    if (const StartResult result = start(cluster); result.kind == StartResult::Kind::Failed) {
+        openDialog(cluster, result.error);
     }
 }
 
@@ -404,11 +430,12 @@ void ConnectionController::startOrOpenDialog(ClusterProfile cluster) {
     }
     cluster.settings.isOneClick = true;
     restoreKeys(cluster.settings);
-    const QString error = cluster.settings.isMissingKeys()
-                              ? tr("Enter the encryption key for this connection")
-                              : start(cluster);
-    if (!error.isEmpty()) {
-        openDialog(cluster, error);
+    if (cluster.settings.isMissingKeys()) {
+        openDialog(cluster, tr("Enter the encryption key for this connection"));
+        return;
+    }
+    if (const StartResult result = start(cluster); result.kind == StartResult::Kind::Failed) {
+        openDialog(cluster, result.error);
     }
 }
 
@@ -461,7 +488,7 @@ void ConnectionController::manageProfiles() {
 void ConnectionController::openDialog(ClusterProfile cluster, const QString& failure,
                                       std::optional<ConnectionForm::Field> focus) {
     QString problem = failure;
-    for (bool started = false; !started;) {
+    while (true) {
         ConnectionDialog dialog(m_store, m_keyStore, &m_window);
         connectDialogSignals(dialog);
         dialog.editProfile(cluster);
@@ -487,8 +514,13 @@ void ConnectionController::openDialog(ClusterProfile cluster, const QString& fai
         if (confirmed) {
             confirmed = approveCommand(cluster, m_window);
         }
-        problem = confirmed ? start(cluster) : QString();
-        started = confirmed && problem.isEmpty();
+        using Kind = StartResult::Kind;
+        const StartResult result = confirmed ? start(cluster) : StartResult{Kind::Canceled};
+        if (result.kind == Kind::Started || result.kind == Kind::OpenedInNewWindow) {
+            return;
+        }
+        // The dialog opens again with the user's input.
+        problem = result.error;
     }
 }
 

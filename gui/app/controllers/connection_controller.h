@@ -23,6 +23,14 @@ class ConnectionDialog;
 class KeyStore;
 class SessionBridge;
 
+/// The result of ConnectionController::start().
+struct StartResult {
+    enum class Kind { Started, OpenedInNewWindow, Canceled, Failed };
+    Kind kind;
+    /// A translated message. Empty unless `kind` is Failed.
+    QString error{};
+};
+
 /// Starts sessions from the connection dialog, a profile, a recent cluster or the command line.
 /// Also handles retries and diagnosis after a connection failure, and tracks the current cluster.
 class ConnectionController final : public QObject {
@@ -43,10 +51,10 @@ public:
     const RecentClusters& recents() const { return m_recents; }
     JoinPrompt& joinPrompt() { return m_joinPrompt; }
 
-    /// Starts a session. Returns an error message on failure, in which case a running session
-    /// continues. A command that needs approval is such a failure. While another cluster is
-    /// monitored, the user can choose a new window or cancel, which are no failures.
-    QString start(const ClusterProfile& cluster);
+    /// Starts a session. While another cluster is monitored, the user can choose a new window or
+    /// cancel. Fails for invalid settings and for a command that needs approval. A running session
+    /// continues unchanged in all of these cases.
+    StartResult start(const ClusterProfile& cluster);
     using WindowOpener = std::function<void(const ClusterProfile& cluster)>;
     /// Without an opener, a new session replaces the running one.
     void setWindowOpener(WindowOpener open) { m_openWindow = std::move(open); }
@@ -87,6 +95,8 @@ public:
     void diagnose();
     bool isDiagnosing() const { return m_sessionDoctor.isBusy(); }
 
+    /// Loads the recent clusters from the settings file, and saves every later change there.
+    /// Without this call, the list exists only in memory.
     void restore();
 
 Q_SIGNALS:
@@ -101,6 +111,15 @@ private:
     void testConnection(ConnectionDialog& dialog);
     /// Returns true if starting `cluster` would end the recording of another one.
     bool wouldEndMonitoring(const ClusterProfile& cluster) const;
+    /// Starts `cluster` in this window, without asking the user.
+    StartResult replaceSession(const ClusterProfile& cluster);
+    /// Returns `cluster` with the settings that come from its profile, from the stored consent,
+    /// from kubectl and from the previous session.
+    ClusterProfile completeSettings(ClusterProfile cluster) const;
+    /// Returns true if `cluster` has the seeds of the latest session.
+    bool hasCurrentTarget(const ClusterProfile& cluster) const;
+    /// Returns true if the window shows data of `cluster`, which a new session can continue.
+    bool isShowingCluster(const ClusterProfile& cluster) const;
     void connectPrompts();
     void stopReconnecting();
     void updateApproval();
@@ -112,6 +131,10 @@ private:
     /// Adds the cluster to the recent ones and keeps its keys, once a node has responded.
     void rememberCluster();
     void addToRecents();
+    /// Loads the changes that other windows have made to the recent clusters.
+    void reloadRecents();
+    /// Calls `edit` on the latest list and saves it at once, so that the change survives a crash.
+    void editRecents(const std::function<void(RecentClusters&)>& edit);
     /// Applies `edit` to the recent entry of the current cluster, if there is one.
     void editRecentDetails(const std::function<void(RecentDetails&)>& edit);
     void rememberClusterSize();

@@ -87,7 +87,7 @@ void DemoController::start() {
     }
     ClusterProfile cluster;
     cluster.settings.source = session::DemoSource{};
-    m_widgets.status->showTemporaryMessage(m_connections.start(cluster));
+    m_widgets.status->showTemporaryMessage(m_connections.start(cluster).error);
 }
 
 void DemoController::showOpening() {

@@ -310,7 +310,7 @@ QString MainWindow::startSession(const ConnectionSettings& settings) {
     ClusterProfile cluster;
     cluster.settings = settings;
     m_connections.restoreKeys(cluster.settings);
-    return m_connections.start(cluster);
+    return m_connections.start(cluster).error;
 }
 
 void MainWindow::startProfile(const ClusterProfile& profile) {

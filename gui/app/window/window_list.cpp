@@ -43,8 +43,9 @@ WindowList::Entry& WindowList::add() {
 void WindowList::openCluster(const ClusterProfile& cluster) {
     MainWindow& window = add().window;
     window.show();
-    if (const QString error = window.connections().start(cluster); !error.isEmpty()) {
-        window.connections().openDialog(cluster, error);
+    const StartResult result = window.connections().start(cluster);
+    if (result.kind == StartResult::Kind::Failed) {
+        window.connections().openDialog(cluster, result.error);
     }
 }
 

@@ -104,6 +104,23 @@ class ConnectionControllerTest : public QObject {
         settings.seeds = {address.toStdString()};
         QCOMPARE(m_fixture->window->startSession(settings), QString());
     }
+    static ConnectionSettings makeInvalidSettings() {
+        ConnectionSettings settings;
+        settings.seeds = {spareAddress(2).toStdString()};
+        settings.keys = toSessionKeys({"too short"});
+        return settings;
+    }
+    /// Confirms the question if it appears.
+    bool asksBeforeMeasuring() {
+        bool hasAsked = false;
+        const QObject context;
+        QTimer::singleShot(0, &context, [&hasAsked] {
+            hasAsked = true;
+            press(*QApplication::activeModalWidget(), "confirmDo");
+        });
+        m_fixture->window->connections().confirmMeasurement();
+        return hasAsked;
+    }
     void verifyPeerIsPolled() {
         m_fixture->advance();
         QVERIFY(m_fixture->bridge->isRunning() &&
@@ -217,6 +234,58 @@ private Q_SLOTS:
         m_fixture->advance();
         QVERIFY(button.isEnabled());
         QVERIFY(explanation().isVisible());
+    }
+
+    void failedStartKeepsTheDiagnosisOfTheRunningSession() {
+        observe(spareAddress(1));
+        QVERIFY(advanceToFailure());
+        auto& button = m_fixture->find<QAbstractButton>("noResponseDiagnose");
+        button.click();
+        QVERIFY(!m_fixture->window->startSession(makeInvalidSettings()).isEmpty());
+        QVERIFY(m_fixture->bridge->isRunning());
+        QVERIFY(!button.isEnabled());
+
+        observe(spareAddress(2));
+        QVERIFY(!m_fixture->window->connections().isDiagnosing());
+    }
+
+    void failedStartKeepsTheConfirmationOfAMeasurement() {
+        const QString seed = QString::fromStdString(m_fixture->cluster.seed());
+        observe(seed);
+        verifyPeerIsPolled();
+        QVERIFY(asksBeforeMeasuring());
+        QVERIFY(!m_fixture->window->startSession(makeInvalidSettings()).isEmpty());
+        QVERIFY(!asksBeforeMeasuring());
+
+        observe(seed);
+        verifyPeerIsPolled();
+        QVERIFY(asksBeforeMeasuring());
+    }
+
+    void cancelingTheWindowChoiceReturnsToTheInput() {
+        observe(QString::fromStdString(m_fixture->cluster.seed()));
+        verifyPeerIsPolled();
+        int newWindows = 0;
+        m_fixture->window->connections().setWindowOpener(
+            [&newWindows](const ClusterProfile&) { ++newWindows; });
+        QString keptSeeds;
+        onNextDialog("connectionDialog", [&](QWidget& dialog) {
+            type(static_cast<ConnectionDialog&>(dialog), "seedsEdit", spareAddress(1));
+            onNextDialog("confirmDialog", [&](QWidget& question) {
+                onNextDialog("connectionDialog", [&](QWidget& again) {
+                    keptSeeds = again.findChild<QLineEdit*>("seedsEdit")->text();
+                    onNextDialog("confirmDialog",
+                                 [](QWidget& choice) { press(choice, "confirmAlternative"); });
+                    press(again, "connectButton");
+                });
+                press(question, "confirmCancel");
+            });
+            press(dialog, "connectButton");
+        });
+        m_fixture->action("actionConnect").trigger();
+        QCOMPARE(keptSeeds, spareAddress(1));
+        QCOMPARE(newWindows, 1);
+        verifyPeerIsPolled();
     }
 
     void explainsOnceAndRetriesUntilASeedResponds_data() {

@@ -51,7 +51,7 @@ private Q_SLOTS:
         profile.settings.mode = AccessMode::Observe;
         profile.settings.seeds = {fixture.cluster.seed()};
         QCOMPARE(fixture.profiles->save(profile), QString());
-        QCOMPARE(fixture.window->connections().start(profile), QString());
+        QCOMPARE(fixture.window->connections().start(profile).error, QString());
         fixture.advance();
         const auto isRttOld = [&fixture] {
             return fixture.bridge->nodes()
