@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/invalid_source.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/payload_text.h"
@@ -124,6 +125,11 @@ QWidget* PayloadEditor::makeTextPane(const QString& name, const QString& title) 
     connect(m_text, &QPlainTextEdit::textChanged, this, &PayloadEditor::applyEdit);
     connect(m_typeByte, &QLineEdit::textChanged, this, &PayloadEditor::applyEdit);
     connect(m_encoding, &QComboBox::currentIndexChanged, this, &PayloadEditor::applyEdit);
+    // For a new edit, the document emits these two signals in this order.
+    connect(m_text->document(), &QTextDocument::undoCommandAdded, this,
+            &PayloadEditor::discardAbandonedReadings);
+    connect(m_text->document(), &QTextDocument::contentsChanged, this,
+            [this] { m_undoPosition = m_text->document()->availableUndoSteps(); });
     return pane;
 }
 
@@ -206,7 +212,7 @@ void PayloadEditor::showContextMenu(const QPoint& position) {
     const int character = m_text->cursorForPosition(position).position();
     const std::size_t offset =
         QString::fromStdString(m_shown.text).left(character).toStdString().size();
-    if (m_content.error.isEmpty() && !m_viewButtons[Json]->isHidden()) {
+    if (m_content.error.isEmpty() && !m_isTextOnly) {
         const auto readings =
             app_protocols::listPayloadReadings(toBytesView(m_content.bytes), m_shown, offset);
         menu->addSeparator();
@@ -300,6 +306,12 @@ void PayloadEditor::replaceContent(const Content& content,
     showEncoding(*content.source);
 }
 
+void PayloadEditor::discardAbandonedReadings() {
+    if (!m_text->document()->isRedoAvailable()) {
+        m_readings.removeIf([this](auto reading) { return reading.key() > m_undoPosition; });
+    }
+}
+
 PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
     Content content{.source = input};
     if (input.text.empty()) {
@@ -335,12 +347,12 @@ bool PayloadEditor::showsNamedFormat() const {
 }
 
 void PayloadEditor::useTextOnly() {
-    // refresh() and the parent control the visibility of the two containers.
-    for (const QWidget* container : {m_viewBar, m_encodingPane}) {
-        for (QWidget* control : container->findChildren<QWidget*>()) {
-            control->hide();
-        }
+    m_isTextOnly = true;
+    // The parent controls the visibility of the bar itself.
+    for (QToolButton* button : std::as_const(m_viewButtons)) {
+        button->hide();
     }
+    refresh();
 }
 
 void PayloadEditor::fitHeightToText() {
@@ -497,11 +509,8 @@ QString PayloadEditor::checkView(View view) const {
         return {};
     }
     if (!m_content.error.isEmpty()) {
-        // The text of a decoded payload is a notation, which the peer would not understand.
-        const bool isDecoded =
-            !m_shown.sample.empty() && m_shown.text.find_first_of("{[") != std::string::npos;
-        const bool isNotation = isDecoded || m_shown.text.find("(\"") != std::string::npos;
-        const bool canKeepAsText = m_view == Json && view == Text && !isNotation;
+        const bool canKeepAsText =
+            m_view == Json && view == Text && !app_protocols::hasNotationFragments(m_shown);
         // Notation that names no format needs the encodings of the JSON view.
         const bool needsEncoding = m_view == Text && view == Json;
         return canKeepAsText || needsEncoding ? QString()
@@ -598,7 +607,8 @@ void PayloadEditor::refresh() {
     m_textPane->setVisible(m_view != File);
     m_filePane->setVisible(m_view == File);
     // The hex view includes the type byte in its digits.
-    m_encodingPane->setVisible((m_view == Text || m_view == Json) && !showsNamedFormat());
+    const bool viewHasEncoding = m_view == Text || m_view == Json;
+    m_encodingPane->setVisible(viewHasEncoding && !m_isTextOnly && !showsNamedFormat());
     m_encoding->setVisible(m_view == Json);
     Q_EMIT changed();
 }

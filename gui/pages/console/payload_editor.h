@@ -51,7 +51,8 @@ public:
     bool isGuess() const;
     /// Returns a warning if an edit has changed the size of a field in that notation.
     QString describeResizedField() const { return m_content.warning; }
-    /// Returns true if a type byte precedes the payload.
+    /// Returns true if an option that viewName() does not name changes the bytes. The type byte is
+    /// the only such option.
     bool hasEncodingOptions() const;
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
     std::optional<QByteArray> payload() const;
@@ -60,6 +61,9 @@ public:
     void setPayload(const QByteArray& bytes);
     /// Like setPayload(), but Undo restores the previous text and its format. Undo and Redo of this
     /// step also call `onUndo` and `onRedo`, which must not change the payload.
+    ///
+    /// If the editor is empty or shows a file, there is no text to restore. This function then
+    /// equals setPayload(): it clears the undo history, and neither callback is ever called.
     void replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
                         std::function<void()> onRedo);
     /// Returns the input with its format. Nullopt for a file.
@@ -113,6 +117,8 @@ private:
     /// Shows `content`, which must have a source, as a step that Undo reverts. `companion` becomes
     /// a part of that step, and can be null.
     void replaceContent(const Content& content, std::unique_ptr<QAbstractUndoItem> companion);
+    /// Removes the readings of undone steps once a new edit has made their Redo impossible.
+    void discardAbandonedReadings();
     /// Returns the form in which the editor shows an unedited source.
     Source prepareSource(const Source& source) const;
     QWidget* makeTextPane(const QString& name, const QString& title);
@@ -153,6 +159,9 @@ private:
     /// The contents before and after each replaceContent(), by their position in the undo history.
     /// Undo and Redo restore only their text.
     QMap<int, Content> m_readings;
+    /// The position in the undo history after the last completed change of the text.
+    int m_undoPosition = 0;
+    bool m_isTextOnly = false;
     bool m_usesFieldNotation = false;
     bool m_isExpanded = false;
 };

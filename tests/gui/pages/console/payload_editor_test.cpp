@@ -204,6 +204,13 @@ private Q_SLOTS:
         QVERIFY(!button(Text).isEnabled());
     }
 
+    void neverTurnsADamagedDecodedPayloadIntoText() {
+        m_editor->setPayload("\x81\xa1k\x01");
+        m_editor->textEdit().setPlainText(R"({"k":1)");
+        QVERIFY(!m_editor->payload());
+        QVERIFY(!button(Text).isEnabled());
+    }
+
     void keepsTextThatReplacesADecodedPayload() {
         m_editor->setPayload("\x81\xa1k\x01");
         m_editor->textEdit().selectAll();
@@ -229,6 +236,47 @@ private Q_SLOTS:
         m_editor->textEdit().selectAll();
         QTest::keyClicks(&m_editor->textEdit(), "ping");
         QCOMPARE(bytes(), QByteArray("ping"));
+    }
+
+    void anAbandonedRedoDoesNotRestoreItsTypeByte() {
+        const QTextDocument& document = *m_editor->textEdit().document();
+        m_editor->setPayload("flush");
+        m_editor->replacePayload("\x01ping", [] {}, [] {});
+        QCOMPARE(text(), "ping");
+        const int abandonedPosition = document.availableUndoSteps();
+        m_editor->textEdit().undo();
+        // These edits reach the same text at the same position in the undo history.
+        m_editor->textEdit().selectAll();
+        m_editor->textEdit().textCursor().removeSelectedText();
+        for (const char* part : {"ng", "i", "p"}) {
+            m_editor->textEdit().moveCursor(QTextCursor::Start);
+            m_editor->textEdit().insertPlainText(part);
+        }
+        QCOMPARE(document.availableUndoSteps(), abandonedPosition);
+        QCOMPARE(bytes(), QByteArray("ping"));
+    }
+
+    void undoAndRedoPassThroughSeveralReplacements() {
+        m_editor->setPayload("\x01ping");
+        m_editor->replacePayload("\x81\xa1k\x01", [] {}, [] {});
+        m_editor->replacePayload("flush", [] {}, [] {});
+        m_editor->textEdit().undo();
+        m_editor->textEdit().undo();
+        QCOMPARE(bytes(), QByteArray("\x01ping"));
+        m_editor->textEdit().redo();
+        QCOMPARE(bytes(), QByteArray("\x81\xa1k\x01"));
+        m_editor->textEdit().redo();
+        QCOMPARE(bytes(), QByteArray("flush"));
+    }
+
+    void replacingAFileCannotBeUndoneToOlderText() {
+        QTest::keyClicks(&m_editor->textEdit(), "older");
+        QTemporaryFile file;
+        QVERIFY(file.open());
+        m_editor->loadFile(file.fileName());
+        m_editor->replacePayload("flush", [] {}, [] {});
+        m_editor->textEdit().undo();
+        QCOMPARE(bytes(), QByteArray("flush"));
     }
 
     void showsAFileInAnotherView() {
