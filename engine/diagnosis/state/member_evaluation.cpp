@@ -193,18 +193,18 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
 void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest,
                     RowUpdate& update) {
     const MemberStatus* before = update.before;
-    NodeEvaluation& now = update.evaluation;
+    NodeEvaluation& after = update.evaluation;
     if (newest) {
         const bool same = before && before->wasEverListed() &&
                           isSameIdentity(before->identity(), newest->identity);
         update.identity = same ? before->identity() : newest->identity;
-        now.incarnation = newest->incarnation;
+        after.incarnation = newest->incarnation;
     } else if (before) {
         update.identity = before->identity();
-        now.incarnation = before->incarnation();
+        after.incarnation = before->incarnation();
     }
-    now.wasEverListed = newest || (before && before->wasEverListed());
-    if (!now.wasEverListed) {
+    after.wasEverListed = newest || (before && before->wasEverListed());
+    if (!after.wasEverListed) {
         const base::Endpoint polledAddress =
             update.reach ? update.reach->address() : base::Endpoint{};
         const RetainedMembers* retained = states.retainedMembers();
@@ -223,11 +223,11 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
     const bool isIdentityUnchanged =
         before && before->wasEverListed() && before->identity() == update.identity;
     if (isIdentityUnchanged && !before->isRegistered() && !before->isSwimscopeNode()) {
-        now.role = before->role();
+        after.role = before->role();
         return;
     }
-    now.role = states.products().describeMember(update.identity->meta());
-    now.isSwimscopeNode = now.role->isSwimscope;
+    after.role = states.products().describeMember(update.identity->meta());
+    after.isSwimscopeNode = after.role->isSwimscope;
 }
 
 /// Returns true for a new node that only a stale member list has. The observer that reported the
@@ -255,7 +255,7 @@ bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes
 void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
                             RowUpdate& update) {
     const std::size_t row = update.row;
-    NodeEvaluation& now = update.evaluation;
+    NodeEvaluation& after = update.evaluation;
     // An observer that has never listed the member does not confirm its verdict.
     Tally tally = update.tracking.isOnlyRestored ? Tally() : votes.tally;
     const std::uint32_t selfVote = countSelfVote(inputs, row);
@@ -265,56 +265,57 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         tally.absent = 0;
     }
     // Each observer reaps a departed node at its own time, and then reports no state for it.
-    const bool hasDeparted = now.verdict() == Verdict::Dead || now.verdict() == Verdict::Left;
+    const bool hasDeparted = after.verdict() == Verdict::Dead || after.verdict() == Verdict::Left;
     const bool isListedOnlyAsDeparted = tally.listedCount() > 0 && tally.liveCount() == 0;
     if (hasDeparted && isListedOnlyAsDeparted && !votes.responds) {
         tally.absent = 0;
     }
-    now.observerCount = tally.total() + selfVote;
-    switch (now.verdict()) {
+    after.observerCount = tally.total() + selfVote;
+    switch (after.verdict()) {
         case Verdict::Alive:
-            now.agreeingObserverCount = tally.alive + selfVote;
+            after.agreeingObserverCount = tally.alive + selfVote;
             break;
         case Verdict::Suspect:
-            now.agreeingObserverCount = tally.suspect;
+            after.agreeingObserverCount = tally.suspect;
             break;
         case Verdict::Dead:
-            now.agreeingObserverCount = tally.dead + tally.absent;
+            after.agreeingObserverCount = tally.dead + tally.absent;
             break;
         case Verdict::Left:
-            now.agreeingObserverCount = tally.left + tally.absent;
+            after.agreeingObserverCount = tally.left + tally.absent;
             // A forced leave changes only Serf's status. memberlist keeps the node as dead.
             if (votes.serfLeft > 0) {
-                now.agreeingObserverCount += tally.dead - std::min(tally.dead, votes.serfFailed);
+                after.agreeingObserverCount += tally.dead - std::min(tally.dead, votes.serfFailed);
             }
             break;
         case Verdict::Unknown:
             break;
     }
     const base::Instant failureStart =
-        inputs.suspicions.findFailureStart(update.name, now.verdict(), update.reach);
-    now.suspectedBy = inputs.suspicions.suspectedBy(update.name, failureStart);
+        inputs.suspicions.findFailureStart(update.name, after.verdict(), update.reach);
+    after.suspectedBy = inputs.suspicions.suspectedBy(update.name, failureStart);
     if (tally.suspect + tally.dead == 0) {
         return;
     }
     // A dead entry from before the last response is outdated too if it has an older incarnation.
     base::Instant deathStart = base::Instant::min();
-    if (update.reach && (now.verdict() == Verdict::Suspect || now.verdict() == Verdict::Dead)) {
+    if (update.reach && (after.verdict() == Verdict::Suspect || after.verdict() == Verdict::Dead)) {
         deathStart = update.reach->lastResponseTime().value_or(deathStart);
     }
-    const std::size_t gossipedCount = now.suspectedBy.size();
+    const std::size_t gossipedCount = after.suspectedBy.size();
     const std::vector<ObserverKey>& observers = inputs.matrix.observers();
-    for (std::size_t i = 0; i < observers.size() && now.suspectedBy.size() < kMaxNamedSuspecters;
+    for (std::size_t i = 0; i < observers.size() && after.suspectedBy.size() < kMaxNamedSuspecters;
          ++i) {
         const auto reported =
             inputs.matrix.isResponding(i) ? inputs.matrix.columnReader(i).state(row) : std::nullopt;
-        const auto known = now.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
+        const auto known = after.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
         const bool isDown =
             reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead;
         const base::Instant from = reported == wire::NodeState::Dead ? deathStart : failureStart;
         const bool isCurrent = isDown && inputs.matrix.columnReader(i).reportStartTime(row) >= from;
-        if (isCurrent && std::find(now.suspectedBy.begin(), known, observers[i].text()) == known) {
-            now.suspectedBy.push_back(observers[i].text());
+        if (isCurrent &&
+            std::find(after.suspectedBy.begin(), known, observers[i].text()) == known) {
+            after.suspectedBy.push_back(observers[i].text());
         }
     }
 }
@@ -344,8 +345,8 @@ bool isSilentAfterLastRestart(const Reachability& reach, const MemberHistory& hi
 void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHistory& history) {
     const Reachability* reach = update.reach;
     const MemberStatus* before = update.before;
-    const NodeEvaluation& now = update.evaluation;
-    if (now.verdict() == Verdict::Left) {
+    const NodeEvaluation& after = update.evaluation;
+    if (after.verdict() == Verdict::Left) {
         if (history.currentAbsence) {
             update.tracking.hasExitedBeforeLeave = history.currentAbsence->refused;
         }
@@ -355,9 +356,9 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
     // The member left and was restarted. The new process can respond before it has refuted the
     // leave with a higher incarnation, which shows a restart only if the leave was observed.
     const bool isBackAfterLeave =
-        before && before->verdict() == Verdict::Left && now.verdict() == Verdict::Alive;
+        before && before->verdict() == Verdict::Left && after.verdict() == Verdict::Alive;
     if (isBackAfterLeave &&
-        (now.incarnation > before->incarnation() || !before->isStartTimeEstimated())) {
+        (after.incarnation > before->incarnation() || !before->isStartTimeEstimated())) {
         appendBounded(history.absences, makeAbsenceOfLeave(inputs.now, update), kMaxAbsences);
         update.tracking.hasExitedBeforeLeave = false;
         return;
@@ -367,16 +368,17 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
     // to fail even while it runs.
     const bool shouldRespond = reach && reach->lastResponseTime() && !reach->unadvertisedAddress();
     const bool silent = shouldRespond && isSilentAfterLastRestart(*reach, history);
-    const bool isUnknown = now.verdict() == Verdict::Unknown;
-    if (now.verdict() == Verdict::Dead || (silent && !isUnknown)) {
+    const bool isUnknown = after.verdict() == Verdict::Unknown;
+    if (after.verdict() == Verdict::Dead || (silent && !isUnknown)) {
         history.currentAbsence = history.currentAbsence.value_or(
-            Absence{silent ? reach->unresponsiveSince() : now.since, base::Instant{}, false});
+            Absence{silent ? reach->unresponsiveSince() : after.since, base::Instant{}, false});
         if (reach && reach->failsWith(poller::FetchError::Refused)) {
             history.currentAbsence->refused = true;
         }
         return;
     }
-    if (history.currentAbsence && now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect) {
+    if (history.currentAbsence && after.verdict() == Verdict::Alive &&
+        !after.nodeVerdict.indirect) {
         history.currentAbsence->until = inputs.now;
         history.currentAbsence->graceful =
             update.tracking.leaveSeenAt >= history.currentAbsence->from - kRejoinTime;
@@ -399,9 +401,9 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
         return;
     }
     const bool hasRaisedIncarnation =
-        before && before->incarnation() > 0 && now.incarnation > before->incarnation();
+        before && before->incarnation() > 0 && after.incarnation > before->incarnation();
     const bool refuted = hasRaisedIncarnation && before->identity() == update.identity &&
-                         now.verdict() == Verdict::Alive;
+                         after.verdict() == Verdict::Alive;
     // A restarted node refutes its own leave, even if no poll has found it absent.
     const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
     if (hasRaisedIncarnation &&
@@ -422,17 +424,17 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
 /// Records the history that the checks of Consul and Nomad agents need.
 void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
                         MemberHistory& history) {
-    const NodeEvaluation& now = update.evaluation;
-    if (now.verdict() == Verdict::Alive) {
+    const NodeEvaluation& after = update.evaluation;
+    if (after.verdict() == Verdict::Alive) {
         history.failedAt.reset();
-    } else if (now.verdict() == Verdict::Suspect || now.serfStatus == SerfStatus::Failed) {
+    } else if (after.verdict() == Verdict::Suspect || after.serfStatus == SerfStatus::Failed) {
         history.failedAt = history.failedAt.value_or(inputs.now);
     }
 }
 
 void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
                         MemberHistory& history) {
-    const NodeEvaluation& now = update.evaluation;
+    const NodeEvaluation& after = update.evaluation;
     // Peers need time to learn about a member that has just joined or returned. Until then, a
     // member list that omits the member does not count as disagreement.
     const base::Duration propagationTime = estimateAntiEntropyTime(inputs.matrix.members().size());
@@ -440,11 +442,11 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
         isRecentJoin(inputs, update) ||
         (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
     // A node that peers have reaped has not returned, even if Swimscope has only just reached it.
-    const bool isReaped =
-        tally.listedCount() == 0 && (history.disputedSince || now.serfStatus == SerfStatus::Failed);
+    const bool isReaped = tally.listedCount() == 0 &&
+                          (history.disputedSince || after.serfStatus == SerfStatus::Failed);
     const std::uint32_t against =
         tally.dead + tally.suspect + (isNew && !isReaped ? 0 : tally.absent);
-    const bool answers = now.verdict() == Verdict::Alive && !now.nodeVerdict.indirect;
+    const bool answers = after.verdict() == Verdict::Alive && !after.nodeVerdict.indirect;
     if (answers && against > 0 && 2 * against >= tally.total()) {
         history.disputedSince = history.disputedSince.value_or(inputs.now);
     } else if (history.disputedSince) {
@@ -460,43 +462,43 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
 /// nodes often rejoin from a different address.
 void updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
-    NodeEvaluation& now = update.evaluation;
+    NodeEvaluation& after = update.evaluation;
     base::Instant back = base::Instant::min();
-    if (now.isSwimscopeNode) {
-        back = now.since;
+    if (after.isSwimscopeNode) {
+        back = after.since;
     } else if (reach) {
         back = reach->returnedAt();
         // An ack can end an absence before the next poll has succeeded.
-        if (!now.history->absences.empty()) {
-            back = std::max(back, now.history->absences.back().until);
+        if (!after.history->absences.empty()) {
+            back = std::max(back, after.history->absences.back().until);
         }
     }
     if (back != base::Instant::min()) {
-        now.linkFailureCutoff = back + kLinkFailureDelay;
+        after.linkFailureCutoff = back + kLinkFailureDelay;
     }
 }
 
 /// Adds what the application state shows about the member.
 void applyProductData(const AppStateTracker& states, RowUpdate& update) {
-    NodeEvaluation& now = update.evaluation;
+    NodeEvaluation& after = update.evaluation;
     const RetainedMembers* retained = states.retainedMembers();
     if (const app_protocols::MemberRole* role =
-            retained && !now.wasEverListed ? retained->findRole(update.name) : nullptr) {
-        now.role = *role;
-        now.isSwimscopeNode = role->isSwimscope;
+            retained && !after.wasEverListed ? retained->findRole(update.name) : nullptr) {
+        after.role = *role;
+        after.isSwimscopeNode = role->isSwimscope;
     }
     app_protocols::Tags tags = states.registryTags(update.name);
-    now.isRegistered = !tags.empty();
+    after.isRegistered = !tags.empty();
     tags.merge(states.product().decodeTags(update.identity->meta()));
     if (!tags.empty()) {
-        now.productTags = std::move(tags);
+        after.productTags = std::move(tags);
     }
-    if (auto role = states.refineRole(update.name, *now.role)) {
-        now.role = *std::move(role);
+    if (auto role = states.refineRole(update.name, *after.role)) {
+        after.role = *std::move(role);
     }
     if (const auto parts = states.undecodedParts().find(update.name);
         parts != states.undecodedParts().end()) {
-        now.undecodedParts = parts->second;
+        after.undecodedParts = parts->second;
     }
 }
 
@@ -510,17 +512,17 @@ bool isListeningWithoutResponding(const Reachability& reach) {
 /// minute, which leaves an operator no time to notice the failure.
 bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
-    const NodeEvaluation& now = update.evaluation;
-    const bool isReaped = unlisted && now.verdict() == Verdict::Dead && inputs.hasCompletedRound;
+    const NodeEvaluation& after = update.evaluation;
+    const bool isReaped = unlisted && after.verdict() == Verdict::Dead && inputs.hasCompletedRound;
     const bool mayStillRun =
-        !now.isAcknowledged && update.reach && isListeningWithoutResponding(*update.reach);
+        !after.isAcknowledged && update.reach && isListeningWithoutResponding(*update.reach);
     if (!isReaped || mayStillRun || !inputs.apps.registryTags(update.name).empty()) {
         tracking.unlistedSince.reset();
         return false;
     }
     tracking.unlistedSince = tracking.unlistedSince.value_or(inputs.now);
-    const bool isFinal = inputs.apps.retainedMembers() || now.isAcknowledged;
-    const bool isForgotten = tracking.isOnlyRestored && now.isAcknowledged;
+    const bool isFinal = inputs.apps.retainedMembers() || after.isAcknowledged;
+    const bool isForgotten = tracking.isOnlyRestored && after.isAcknowledged;
     return isForgotten ||
            inputs.now > *tracking.unlistedSince + (isFinal ? kLeftRetention : kDeadRetention);
 }
@@ -579,68 +581,68 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
     VerdictInputs votes = collectVerdictInputs(inputs, update);
     applyLocalReport(inputs, update, votes);
-    NodeEvaluation& now = update.evaluation;
+    NodeEvaluation& after = update.evaluation;
     TrackingState& tracking = update.tracking;
     updateIdentity(inputs.apps, selectNewestEntry(inputs, update.row), update);
     applyProductData(inputs.apps, update);
-    now.nodeVerdict = decideVerdict(inputs, votes, update);
+    after.nodeVerdict = decideVerdict(inputs, votes, update);
     // The user's acknowledgment applies only to the current outage of the member. Keep it while the
     // verdict is unknown, which happens when the connection to the cluster is lost.
-    if (now.verdict() != Verdict::Dead && now.verdict() != Verdict::Unknown) {
+    if (after.verdict() != Verdict::Dead && after.verdict() != Verdict::Unknown) {
         tracking.acknowledged = false;
     }
-    now.isAcknowledged = tracking.acknowledged;
+    after.isAcknowledged = tracking.acknowledged;
     const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
-    const NodeEvaluation* last = now.verdict() == Verdict::Unknown ? before : known;
-    const bool same = last && last->verdict() == now.verdict() &&
-                      last->nodeVerdict.disputed == now.nodeVerdict.disputed;
-    now.since = same ? last->since : inputs.now;
-    now.isStartTimeEstimated =
+    const NodeEvaluation* last = after.verdict() == Verdict::Unknown ? before : known;
+    const bool same = last && last->verdict() == after.verdict() &&
+                      last->nodeVerdict.disputed == after.nodeVerdict.disputed;
+    after.since = same ? last->since : inputs.now;
+    after.isStartTimeEstimated =
         same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs, update);
-    now.flapCount = before ? before->flapCount : 0;
+    after.flapCount = before ? before->flapCount : 0;
     if (before) {
-        now.joinedAt = before->joinedAt;
+        after.joinedAt = before->joinedAt;
     } else {
-        now.joinedAt = update.hasBaseline ? std::optional(inputs.now) : std::nullopt;
+        after.joinedAt = update.hasBaseline ? std::optional(inputs.now) : std::nullopt;
     }
     const bool wasFailing =
         known && (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
-    if (wasFailing && now.verdict() == Verdict::Alive) {
-        ++now.flapCount;
+    if (wasFailing && after.verdict() == Verdict::Alive) {
+        ++after.flapCount;
     }
     if (tracking.isOnlyRestored && isKnownToCluster(inputs, votes, update)) {
         tracking.isOnlyRestored = false;
     }
     countAgreeingObservers(inputs, votes, update);
     if (inputs.apps.retainedMembers()) {
-        now.serfStatus = decideSerfStatus(votes);
+        after.serfStatus = decideSerfStatus(votes);
     }
     const bool isReaped =
         inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
     if (isReaped) {
         if (before && before->reapedSince) {
-            now.reapedSince = before->reapedSince;
-            now.isReapTimeEstimated = before->isReapTimeEstimated;
+            after.reapedSince = before->reapedSince;
+            after.isReapTimeEstimated = before->isReapTimeEstimated;
         } else {
-            now.reapedSince = inputs.now;
-            now.isReapTimeEstimated = isStartTimeUnknown(inputs, update);
+            after.reapedSince = inputs.now;
+            after.isReapTimeEstimated = isStartTimeUnknown(inputs, update);
         }
     }
     if (update.reach) {
-        now.lastResponse = update.reach->lastResponseTime();
-        now.lossRate = update.reach->lossRate();
+        after.lastResponse = update.reach->lastResponseTime();
+        after.lossRate = update.reach->lossRate();
     }
     // With raw metadata, nothing else identifies the entry of a local node that has stopped.
     const bool wasSwimscopeNode =
         before && before->isSwimscopeNode && update.before->address() == update.identity->address();
     const bool isLocalNode = !update.name.empty() && update.name == inputs.self;
     if (isLocalNode || (wasSwimscopeNode && !votes.responds)) {
-        now.isSwimscopeNode = true;
+        after.isSwimscopeNode = true;
     }
     MemberHistory history = before ? *before->history : MemberHistory();
     history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
     const bool isListedAsLeft =
-        votes.tally.left + votes.serfLeft > 0 && now.verdict() != Verdict::Left;
+        votes.tally.left + votes.serfLeft > 0 && after.verdict() != Verdict::Left;
     if (isListedAsLeft) {
         tracking.leaveSeenAt = inputs.now;
     } else {
@@ -651,23 +653,23 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     updateAgentHistory(inputs, update, history);
     updateDisagreement(inputs, votes.tally, update, history);
     if (before && *before->history == history) {
-        now.history = before->history;
+        after.history = before->history;
     } else {
-        now.history = base::Shared<MemberHistory>(std::move(history));
+        after.history = base::Shared<MemberHistory>(std::move(history));
     }
     updateLinkFailureCutoff(update);
 }
 
 Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
-    const NodeEvaluation& now = update.evaluation;
+    const NodeEvaluation& after = update.evaluation;
     const bool unlisted = inputs.matrix.responderCount() > 0 &&
                           inputs.matrix.tally(update.row).listedCount() == 0 &&
                           !inputs.retained.contains(update.name);
     const auto column = inputs.matrix.selfColumn(update.row);
     const bool answers = column && inputs.matrix.isResponding(*column);
-    const bool hasLeft = now.verdict() == Verdict::Left && !answers;
+    const bool hasLeft = after.verdict() == Verdict::Left && !answers;
     const bool isLeaveExpired =
-        hasLeft && now.reapedSince && inputs.now > *now.reapedSince + kLeftRetention;
+        hasLeft && after.reapedSince && inputs.now > *after.reapedSince + kLeftRetention;
     if (updateReapState(inputs, unlisted, update)) {
         return Expiry::Reaped;
     }

@@ -242,14 +242,14 @@ void MemberTracker::evaluate(const EvaluationInputs& inputs, std::size_t row) {
     const bool same = !isNew && update.before->identity() == update.identity &&
                       *update.before->evaluation() == update.evaluation;
     if (!same) {
-        MemberStatus now(std::move(update.identity),
-                         internEvaluation(std::move(update.evaluation)));
+        MemberStatus after(std::move(update.identity),
+                           internEvaluation(std::move(update.evaluation)));
         if (!isNew) {
-            m_changes.addChanges(inputs.now, *update.before, update.lastKnown, now);
+            m_changes.addChanges(inputs.now, *update.before, update.lastKnown, after);
         } else if (m_hasBaseline) {
-            m_changes.addJoin(inputs.now, now);
+            m_changes.addJoin(inputs.now, after);
         }
-        setStatus(row, std::move(now));
+        setStatus(row, std::move(after));
     }
     TrackingState& tracking = update.tracking;
     const bool unknown = m_members[row].verdict() == Verdict::Unknown;
