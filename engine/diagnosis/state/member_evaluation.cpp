@@ -1,3 +1,15 @@
+// Evaluates one member. computeEvaluation() shows the order of the steps.
+//
+// Terms:
+// - `before` is the result of the previous evaluation, and `after` is the result of this one.
+// - `lastKnown` is the latest result with a verdict other than Unknown. A verdict continues from
+//   it, so a lost connection neither restarts an outage nor counts as a recovery.
+// - The votes are the current reports about the member. computeVerdict() combines them.
+// - A conflict is a disagreement among the votes. It becomes a dispute once gossip has had time to
+//   settle it.
+// - An absence is a period in which the member was dead, had left or did not respond.
+//
+// An evaluation writes only to its RowUpdate, so the members can be evaluated in any order.
 #include "engine/diagnosis/state/member_evaluation.h"
 
 #include <algorithm>
@@ -31,13 +43,30 @@ void appendBounded(std::vector<T>& all, const T& item, std::size_t limit) {
     all.push_back(item);
 }
 
+bool isLocalMember(const EvaluationInputs& inputs, std::string_view name) {
+    return !name.empty() && name == inputs.self;
+}
+
+bool isDeadOrLeftVerdict(Verdict verdict) {
+    return verdict == Verdict::Dead || verdict == Verdict::Left;
+}
+
+bool isSuspectOrDeadVerdict(Verdict verdict) {
+    return verdict == Verdict::Suspect || verdict == Verdict::Dead;
+}
+
+/// Returns true if the member is alive by its own response, and not only by the reports of peers.
+bool isDirectlyAlive(const NodeEvaluation& evaluation) {
+    return evaluation.verdict() == Verdict::Alive && !evaluation.nodeVerdict.indirect;
+}
+
 /// Returns the entry with the highest incarnation that any observer has for a member. For the local
 /// node, returns the node's own entry, because peers may still have a higher incarnation from an
 /// earlier run under the same name.
 const poller::ViewRow* selectNewestEntry(const EvaluationInputs& inputs, std::size_t row) {
     const std::string_view name = inputs.matrix.members()[row];
-    const bool isLocal = !name.empty() && name == inputs.self;
-    const auto column = isLocal ? inputs.matrix.findObserver(name) : std::nullopt;
+    const auto column =
+        isLocalMember(inputs, name) ? inputs.matrix.findObserver(name) : std::nullopt;
     const poller::ViewRow* selfEntry = column ? inputs.matrix.row(row, *column) : nullptr;
     return selfEntry ? selfEntry : inputs.matrix.newestEntry(row);
 }
@@ -87,27 +116,32 @@ bool isFoundRunning(const EvaluationInputs& inputs, const RowUpdate& update) {
     if (!inputs.isAwaitingFirstContacts || !update.before) {
         return false;
     }
-    const Verdict listed = update.before->verdict();
-    const bool wasDown = listed == Verdict::Dead || listed == Verdict::Left;
-    return wasDown && update.before->isStartTimeEstimated() &&
+    return isDeadOrLeftVerdict(update.before->verdict()) && update.before->isStartTimeEstimated() &&
            update.evaluation.verdict() == Verdict::Alive;
 }
 
+/// Returns true if a change that this evaluation finds may have happened earlier.
 bool isStartTimeUnknown(const EvaluationInputs& inputs, const RowUpdate& update) {
     if (inputs.isAfterGap || isPreexistingDispute(inputs, update) ||
         isFoundRunning(inputs, update)) {
         return true;
     }
-    const bool arrives =
+    const bool isObservedJoin =
         update.hasBaseline && !update.before && update.evaluation.verdict() == Verdict::Alive;
-    return !arrives &&
-           !(update.tracking.observedSince && *update.tracking.observedSince < inputs.now);
+    const std::optional<base::Instant>& observedSince = update.tracking.observedSince;
+    const bool wasMonitored = observedSince && *observedSince < inputs.now;
+    return !isObservedJoin && !wasMonitored;
+}
+
+/// Returns true if the member is itself an observer with a current member list.
+bool isRespondingObserver(const EvaluationInputs& inputs, std::size_t row) {
+    const auto column = inputs.matrix.selfColumn(row);
+    return column && inputs.matrix.isResponding(*column);
 }
 
 /// Returns 1 if the member is a responding observer, whose own entry no tally counts, or else 0.
 std::uint32_t countSelfVote(const EvaluationInputs& inputs, std::size_t row) {
-    const auto column = inputs.matrix.selfColumn(row);
-    return column && inputs.matrix.isResponding(*column) ? 1 : 0;
+    return isRespondingObserver(inputs, row) ? 1 : 0;
 }
 
 /// Returns true if the cluster is partitioned and only the largest group has as many nodes as list
@@ -121,46 +155,80 @@ bool isAbsentFromAllLists(const VerdictInputs& votes) {
     return votes.tally.absent > 0 && votes.tally.listedCount() + votes.serfFailed == 0;
 }
 
+/// Returns true if the member's last response to this host still shows that it runs.
+bool hasValidResponse(const EvaluationInputs& inputs, const Reachability* reach,
+                      const Tally& tally) {
+    if (!reach || !reach->lastResponseTime() || reach->isUnresponsive()) {
+        return false;
+    }
+    // In a sampled cluster, a node may wait minutes for its next poll or ping. Its last response
+    // stays valid for as long as all current views report the node alive.
+    const bool isUncontested = inputs.isSampled && tally.alive > 0 && tally.alive == tally.total();
+    return isUncontested || *reach->lastResponseTime() >= inputs.freshnessCutoff;
+}
+
+/// Returns true if the member had left in an earlier evaluation and has not rejoined since.
+bool hasStandingLeave(const EvaluationInputs& inputs, const RowUpdate& update, const Tally& tally) {
+    if (!update.lastKnown || update.lastKnown->verdict() != Verdict::Left) {
+        return false;
+    }
+    // The history has no incarnations, so the member lists decide about a restored member.
+    const bool isRestored = update.lastKnown->incarnation == 0;
+    if (isRestored) {
+        return 2 * tally.alive <= tally.total();
+    }
+    const poller::ViewRow* newest = inputs.matrix.newestEntry(update.row);
+    return !newest || newest->incarnation <= update.lastKnown->incarnation;
+}
+
+/// Tracks how long the votes have been in conflict. Returns true once the conflict is a dispute.
+bool trackConflict(const EvaluationInputs& inputs, const VerdictInputs& votes, RowUpdate& update) {
+    TrackingState& tracking = update.tracking;
+    if (!hasConflict(votes.tally, votes.responds) ||
+        isInLargestGroup(inputs, update.row, votes.tally)) {
+        tracking.conflictSince.reset();
+        tracking.reportedGone = false;
+        return false;
+    }
+    tracking.conflictSince = tracking.conflictSince.value_or(inputs.now);
+    if (votes.tally.dead + votes.tally.left > 0) {
+        tracking.reportedGone = true;
+    }
+    switch (inputs.topology.kind) {
+        case Topology::Kind::SeparateClusters:
+            return false;
+        case Topology::Kind::Partitioned:
+            return true;
+        case Topology::Kind::Connected:
+            break;
+    }
+    const std::size_t members = inputs.matrix.members().size();
+    const base::Duration timeout = tracking.reportedGone ? estimateGossipPropagationTime(members)
+                                                         : estimateAntiEntropyTime(members);
+    return inputs.now >= *tracking.conflictSince + timeout;
+}
+
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
-    const std::size_t row = update.row;
-    const std::string_view name = update.name;
     const Reachability* reach = update.reach;
     TrackingState& tracking = update.tracking;
+    const bool isLocal = isLocalMember(inputs, update.name);
     VerdictInputs votes;
-    votes.tally = inputs.matrix.tally(row);
-    if (reach) {
-        const auto last = reach->lastResponseTime();
-        // In a sampled cluster, a node may wait minutes for its next poll or ping. Its last
-        // response stays valid for as long as all current views report the node alive.
-        const bool isUncontested =
-            inputs.isSampled && votes.tally.alive > 0 && votes.tally.alive == votes.tally.total();
-        const bool hasValidResponse = last && (*last >= inputs.freshnessCutoff || isUncontested);
-        votes.responds = hasValidResponse && !reach->isUnresponsive();
-    }
-    if (!name.empty() && name == inputs.self) {
-        votes.responds = true;
-    }
-    votes.isRecentJoin = isRecentJoin(inputs, update) && !(reach && reach->isFetchFailing());
-    votes.reportsSelfAsLeft = reportsSelfAsLeft(inputs.matrix, row);
-    if (const auto counts = inputs.retained.find(name); counts != inputs.retained.end()) {
+    votes.tally = inputs.matrix.tally(update.row);
+    votes.responds = isLocal || hasValidResponse(inputs, reach, votes.tally);
+    const bool isPollFailing = reach && reach->isFetchFailing();
+    votes.isRecentJoin = isRecentJoin(inputs, update) && !isPollFailing;
+    votes.reportsSelfAsLeft = reportsSelfAsLeft(inputs.matrix, update.row);
+    if (const auto counts = inputs.retained.find(update.name); counts != inputs.retained.end()) {
         votes.serfFailed = counts->second.failed;
         votes.serfLeft = counts->second.left;
     }
-    if (update.lastKnown) {
-        // Use the previous verdict only after all nodes have been polled. An earlier verdict is
-        // based on too few member lists.
-        if (inputs.isPolling && inputs.hasCompletedRound) {
-            votes.previous = update.lastKnown->verdict();
-        }
-        const poller::ViewRow* newest = inputs.matrix.newestEntry(row);
-        // The history has no incarnations, so the member lists decide about a restored member.
-        const bool isRestored = update.lastKnown->incarnation == 0;
-        const bool hasRejoined =
-            isRestored ? 2 * votes.tally.alive > votes.tally.total()
-                       : newest && newest->incarnation > update.lastKnown->incarnation;
-        votes.hasLeft = update.lastKnown->verdict() == Verdict::Left && !hasRejoined;
+    // Use the previous verdict only after all nodes have been polled. An earlier verdict is based
+    // on too few member lists.
+    if (update.lastKnown && inputs.isPolling && inputs.hasCompletedRound) {
+        votes.previous = update.lastKnown->verdict();
     }
-    if (!name.empty() && name == inputs.self) {
+    votes.hasLeft = hasStandingLeave(inputs, update, votes.tally);
+    if (isLocal) {
         // This member is the running local node. Any leave recorded under its name belongs to an
         // earlier local node, so ignore that leave.
         votes.hasLeft = false;
@@ -172,21 +240,7 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
         // The local node has not failed, even if no peer was running to receive its leave.
         votes.hasLeft = true;
     }
-    if (!hasConflict(votes.tally, votes.responds) || isInLargestGroup(inputs, row, votes.tally)) {
-        tracking.conflictSince.reset();
-        tracking.reportedGone = false;
-        return votes;
-    }
-    tracking.conflictSince = tracking.conflictSince.value_or(inputs.now);
-    const std::size_t members = inputs.matrix.members().size();
-    if (votes.tally.dead + votes.tally.left > 0) {
-        tracking.reportedGone = true;
-    }
-    const base::Duration timeout = tracking.reportedGone ? estimateGossipPropagationTime(members)
-                                                         : estimateAntiEntropyTime(members);
-    votes.hasPersistentConflict = inputs.topology.kind != Topology::Kind::SeparateClusters &&
-                                  (inputs.topology.kind == Topology::Kind::Partitioned ||
-                                   inputs.now >= *tracking.conflictSince + timeout);
+    votes.hasPersistentConflict = trackConflict(inputs, votes, update);
     return votes;
 }
 
@@ -195,9 +249,9 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
     const MemberStatus* before = update.before;
     NodeEvaluation& after = update.evaluation;
     if (newest) {
-        const bool same = before && before->wasEverListed() &&
-                          isSameIdentity(before->identity(), newest->identity);
-        update.identity = same ? before->identity() : newest->identity;
+        const bool isUnchanged = before && before->wasEverListed() &&
+                                 isSameIdentity(before->identity(), newest->identity);
+        update.identity = isUnchanged ? before->identity() : newest->identity;
         after.incarnation = newest->incarnation;
     } else if (before) {
         update.identity = before->identity();
@@ -265,9 +319,8 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         tally.absent = 0;
     }
     // Each observer reaps a departed node at its own time, and then reports no state for it.
-    const bool hasDeparted = after.verdict() == Verdict::Dead || after.verdict() == Verdict::Left;
     const bool isListedOnlyAsDeparted = tally.listedCount() > 0 && tally.liveCount() == 0;
-    if (hasDeparted && isListedOnlyAsDeparted && !votes.responds) {
+    if (isDeadOrLeftVerdict(after.verdict()) && isListedOnlyAsDeparted && !votes.responds) {
         tally.absent = 0;
     }
     after.observerCount = tally.total() + selfVote;
@@ -291,30 +344,36 @@ void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs&
         case Verdict::Unknown:
             break;
     }
+}
+
+/// Lists the nodes that suspect the member: first those that gossip names, and then the observers
+/// whose member lists have the member as suspect or dead.
+void updateSuspecters(const EvaluationInputs& inputs, const Tally& tally, RowUpdate& update) {
+    NodeEvaluation& after = update.evaluation;
     const base::Instant failureStart =
         inputs.suspicions.findFailureStart(update.name, after.verdict(), update.reach);
     after.suspectedBy = inputs.suspicions.suspectedBy(update.name, failureStart);
-    if (tally.suspect + tally.dead == 0) {
+    if (update.tracking.isOnlyRestored || tally.suspect + tally.dead == 0) {
         return;
     }
     // A dead entry from before the last response is outdated too if it has an older incarnation.
     base::Instant deathStart = base::Instant::min();
-    if (update.reach && (after.verdict() == Verdict::Suspect || after.verdict() == Verdict::Dead)) {
+    if (update.reach && isSuspectOrDeadVerdict(after.verdict())) {
         deathStart = update.reach->lastResponseTime().value_or(deathStart);
     }
-    const std::size_t gossipedCount = after.suspectedBy.size();
     const std::vector<ObserverKey>& observers = inputs.matrix.observers();
     for (std::size_t i = 0; i < observers.size() && after.suspectedBy.size() < kMaxNamedSuspecters;
          ++i) {
-        const auto reported =
-            inputs.matrix.isResponding(i) ? inputs.matrix.columnReader(i).state(row) : std::nullopt;
-        const auto known = after.suspectedBy.begin() + static_cast<std::ptrdiff_t>(gossipedCount);
-        const bool isDown =
-            reported == wire::NodeState::Suspect || reported == wire::NodeState::Dead;
+        if (!inputs.matrix.isResponding(i)) {
+            continue;
+        }
+        const auto reported = inputs.matrix.columnReader(i).state(update.row);
+        if (reported != wire::NodeState::Suspect && reported != wire::NodeState::Dead) {
+            continue;
+        }
         const base::Instant from = reported == wire::NodeState::Dead ? deathStart : failureStart;
-        const bool isCurrent = isDown && inputs.matrix.columnReader(i).reportStartTime(row) >= from;
-        if (isCurrent &&
-            std::find(after.suspectedBy.begin(), known, observers[i].text()) == known) {
+        const bool isCurrent = inputs.matrix.columnReader(i).reportStartTime(update.row) >= from;
+        if (isCurrent && std::ranges::count(after.suspectedBy, observers[i].text()) == 0) {
             after.suspectedBy.push_back(observers[i].text());
         }
     }
@@ -332,8 +391,8 @@ Absence makeAbsenceOfLeave(base::Instant now, const RowUpdate& update) {
     return {before.verdictSince(), now, /*refused=*/!mayHaveBeenRemoved, /*graceful=*/true};
 }
 
-/// Ignores the failed polls of the previous process, because gossip can report a restart before the
-/// next poll.
+/// Returns true if the member does not respond. Ignores the failed polls of the previous process,
+/// because gossip can report a restart before the next poll.
 bool isSilentAfterLastRestart(const Reachability& reach, const MemberHistory& history) {
     if (!reach.isUnresponsive()) {
         return false;
@@ -342,6 +401,35 @@ bool isSilentAfterLastRestart(const Reachability& reach, const MemberHistory& hi
     return !hasRestarted || reach.unresponsiveSince() >= history.absences.back().until;
 }
 
+/// Records a new incarnation of a member that was not absent as a refutation, unless a leave or a
+/// change of the metadata explains the new incarnation.
+void recordRefutation(const EvaluationInputs& inputs, RowUpdate& update, MemberHistory& history) {
+    const MemberStatus* before = update.before;
+    const NodeEvaluation& after = update.evaluation;
+    const bool hasRaisedIncarnation =
+        before && before->incarnation() > 0 && after.incarnation > before->incarnation();
+    if (!hasRaisedIncarnation) {
+        return;
+    }
+    if (!std::ranges::equal(before->identity()->meta(), update.identity->meta())) {
+        update.tracking.metaChangedAt = inputs.now;
+    }
+    const bool isRefutation =
+        before->identity() == update.identity && after.verdict() == Verdict::Alive;
+    // A restarted node refutes its own leave, even if no poll has found it absent.
+    const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
+    // A metadata update that changes nothing, or is undone before the next poll, also raises the
+    // incarnation.
+    const bool wasSuspected = before->verdict() != Verdict::Alive || !before->suspectedBy().empty();
+    const bool mayBeMetaUpdate =
+        !wasSuspected && update.tracking.metaChangedAt > inputs.now - kFlapWindow;
+    if (isRefutation && !hasJustLeft && !mayBeMetaUpdate) {
+        appendBounded(history.refutations, inputs.now, kMaxRefutations);
+    }
+}
+
+/// Records the first of these that applies: a leave, a return after a leave, an ongoing absence,
+/// the end of an absence, a restart between two polls, or a refutation.
 void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHistory& history) {
     const Reachability* reach = update.reach;
     const MemberStatus* before = update.before;
@@ -367,18 +455,19 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
     // that responded at an address that it does not advertise, because its later polls are expected
     // to fail even while it runs.
     const bool shouldRespond = reach && reach->lastResponseTime() && !reach->unadvertisedAddress();
-    const bool silent = shouldRespond && isSilentAfterLastRestart(*reach, history);
+    const bool isSilent = shouldRespond && isSilentAfterLastRestart(*reach, history);
     const bool isUnknown = after.verdict() == Verdict::Unknown;
-    if (after.verdict() == Verdict::Dead || (silent && !isUnknown)) {
-        history.currentAbsence = history.currentAbsence.value_or(
-            Absence{silent ? reach->unresponsiveSince() : after.since, base::Instant{}, false});
+    if (after.verdict() == Verdict::Dead || (isSilent && !isUnknown)) {
+        if (!history.currentAbsence) {
+            const base::Instant from = isSilent ? reach->unresponsiveSince() : after.since;
+            history.currentAbsence = Absence{from, base::Instant{}, /*refused=*/false};
+        }
         if (reach && reach->failsWith(poller::FetchError::Refused)) {
             history.currentAbsence->refused = true;
         }
         return;
     }
-    if (history.currentAbsence && after.verdict() == Verdict::Alive &&
-        !after.nodeVerdict.indirect) {
+    if (history.currentAbsence && isDirectlyAlive(after)) {
         history.currentAbsence->until = inputs.now;
         history.currentAbsence->graceful =
             update.tracking.leaveSeenAt >= history.currentAbsence->from - kRejoinTime;
@@ -400,30 +489,12 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
                       kMaxAbsences);
         return;
     }
-    const bool hasRaisedIncarnation =
-        before && before->incarnation() > 0 && after.incarnation > before->incarnation();
-    const bool refuted = hasRaisedIncarnation && before->identity() == update.identity &&
-                         after.verdict() == Verdict::Alive;
-    // A restarted node refutes its own leave, even if no poll has found it absent.
-    const bool hasJustLeft = update.tracking.leaveSeenAt >= inputs.now - kRejoinTime;
-    if (hasRaisedIncarnation &&
-        !std::ranges::equal(before->identity()->meta(), update.identity->meta())) {
-        update.tracking.metaChangedAt = inputs.now;
-    }
-    // A metadata update that changes nothing, or is undone before the next poll, also raises the
-    // incarnation.
-    const bool wasSuspected =
-        before && (before->verdict() != Verdict::Alive || !before->suspectedBy().empty());
-    const bool mayBeMetaUpdate =
-        !wasSuspected && update.tracking.metaChangedAt > inputs.now - kFlapWindow;
-    if (refuted && !hasJustLeft && !mayBeMetaUpdate) {
-        appendBounded(history.refutations, inputs.now, kMaxRefutations);
-    }
+    recordRefutation(inputs, update, history);
 }
 
-/// Records the history that the checks of Consul and Nomad agents need.
-void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
-                        MemberHistory& history) {
+/// Records when the member failed, which distinguishes a forced leave from a graceful one.
+void updateFailureTime(const EvaluationInputs& inputs, const RowUpdate& update,
+                       MemberHistory& history) {
     const NodeEvaluation& after = update.evaluation;
     if (after.verdict() == Verdict::Alive) {
         history.failedAt.reset();
@@ -432,26 +503,28 @@ void updateAgentHistory(const EvaluationInputs& inputs, const RowUpdate& update,
     }
 }
 
+/// Records the periods in which a responding member is not alive in at least half of the lists.
 void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, const RowUpdate& update,
                         MemberHistory& history) {
     const NodeEvaluation& after = update.evaluation;
     // Peers need time to learn about a member that has just joined or returned. Until then, a
     // member list that omits the member does not count as disagreement.
     const base::Duration propagationTime = estimateAntiEntropyTime(inputs.matrix.members().size());
-    const bool isNew =
-        isRecentJoin(inputs, update) ||
-        (!history.absences.empty() && inputs.now < history.absences.back().until + propagationTime);
+    const bool hasJustReturned =
+        !history.absences.empty() && inputs.now < history.absences.back().until + propagationTime;
+    const bool isNew = isRecentJoin(inputs, update) || hasJustReturned;
     // A node that peers have reaped has not returned, even if Swimscope has only just reached it.
     const bool isReaped = tally.listedCount() == 0 &&
                           (history.disputedSince || after.serfStatus == SerfStatus::Failed);
-    const std::uint32_t against =
-        tally.dead + tally.suspect + (isNew && !isReaped ? 0 : tally.absent);
-    const bool answers = after.verdict() == Verdict::Alive && !after.nodeVerdict.indirect;
-    if (answers && against > 0 && 2 * against >= tally.total()) {
+    std::uint32_t against = tally.dead + tally.suspect;
+    if (!isNew || isReaped) {
+        against += tally.absent;
+    }
+    if (isDirectlyAlive(after) && against > 0 && 2 * against >= tally.total()) {
         history.disputedSince = history.disputedSince.value_or(inputs.now);
     } else if (history.disputedSince) {
-        appendBounded(history.disputes, Absence{*history.disputedSince, inputs.now, false},
-                      kMaxAbsences);
+        appendBounded(history.disputes,
+                      Absence{*history.disputedSince, inputs.now, /*refused=*/false}, kMaxAbsences);
         history.disputedSince.reset();
     }
 }
@@ -463,18 +536,18 @@ void updateDisagreement(const EvaluationInputs& inputs, const Tally& tally, cons
 void updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& after = update.evaluation;
-    base::Instant back = base::Instant::min();
+    base::Instant returnedAt = base::Instant::min();
     if (after.isSwimscopeNode) {
-        back = after.since;
+        returnedAt = after.since;
     } else if (reach) {
-        back = reach->returnedAt();
+        returnedAt = reach->returnedAt();
         // An ack can end an absence before the next poll has succeeded.
         if (!after.history->absences.empty()) {
-            back = std::max(back, after.history->absences.back().until);
+            returnedAt = std::max(returnedAt, after.history->absences.back().until);
         }
     }
-    if (back != base::Instant::min()) {
-        after.linkFailureCutoff = back + kLinkFailureDelay;
+    if (returnedAt != base::Instant::min()) {
+        after.linkFailureCutoff = returnedAt + kLinkFailureDelay;
     }
 }
 
@@ -510,10 +583,11 @@ bool isListeningWithoutResponding(const Reachability& reach) {
 /// Tracks how long a dead member has been missing from all lists, and returns true once it is gone.
 /// Serf keeps failed nodes for a day, so their removal is final. memberlist reaps them within a
 /// minute, which leaves an operator no time to notice the failure.
-bool updateReapState(const EvaluationInputs& inputs, bool unlisted, RowUpdate& update) {
+bool updateReapState(const EvaluationInputs& inputs, bool isUnlisted, RowUpdate& update) {
     TrackingState& tracking = update.tracking;
     const NodeEvaluation& after = update.evaluation;
-    const bool isReaped = unlisted && after.verdict() == Verdict::Dead && inputs.hasCompletedRound;
+    const bool isReaped =
+        isUnlisted && after.verdict() == Verdict::Dead && inputs.hasCompletedRound;
     const bool mayStillRun =
         !after.isAcknowledged && update.reach && isListeningWithoutResponding(*update.reach);
     if (!isReaped || mayStillRun || !inputs.apps.registryTags(update.name).empty()) {
@@ -543,7 +617,7 @@ std::optional<SerfStatus> decideSerfStatus(const VerdictInputs& votes) {
 /// Returns the verdict of the votes, corrected for member lists that are not available yet.
 NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& votes,
                           const RowUpdate& update) {
-    if (inputs.hasLocalNodeLeft && !inputs.self.empty() && update.name == inputs.self) {
+    if (inputs.hasLocalNodeLeft && isLocalMember(inputs, update.name)) {
         return {Verdict::Left};
     }
     // During the first poll round, few member lists are available. Leave the member's state unknown
@@ -567,7 +641,7 @@ NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& v
         return result;
     }
     // A restored member stays down during the first round, unless a member list contradicts that.
-    const bool wasDown = before->verdict() == Verdict::Dead || before->verdict() == Verdict::Left;
+    const bool wasDown = isDeadOrLeftVerdict(before->verdict());
     const bool isUnobserved = awaitsFirstPoll || before->incarnation() == 0;
     if (wasDown && isUnobserved && votes.tally.liveCount() == 0) {
         return before->nodeVerdict();
@@ -575,105 +649,157 @@ NodeVerdict decideVerdict(const EvaluationInputs& inputs, const VerdictInputs& v
     return result;
 }
 
-}  // namespace
+/// The user's acknowledgment applies only to the current outage of the member. It is kept while the
+/// verdict is unknown, which happens when the connection to the cluster is lost.
+void updateMemberAcknowledgment(RowUpdate& update) {
+    const Verdict verdict = update.evaluation.verdict();
+    if (verdict != Verdict::Dead && verdict != Verdict::Unknown) {
+        update.tracking.acknowledged = false;
+    }
+    update.evaluation.isAcknowledged = update.tracking.acknowledged;
+}
 
-void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
-    const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
-    VerdictInputs votes = collectVerdictInputs(inputs, update);
-    applyLocalReport(inputs, update, votes);
+/// Keeps the start time of a verdict that continues, and starts any other verdict now.
+void updateVerdictStart(const EvaluationInputs& inputs, RowUpdate& update) {
     NodeEvaluation& after = update.evaluation;
-    TrackingState& tracking = update.tracking;
-    updateIdentity(inputs.apps, selectNewestEntry(inputs, update.row), update);
-    applyProductData(inputs.apps, update);
-    after.nodeVerdict = decideVerdict(inputs, votes, update);
-    // The user's acknowledgment applies only to the current outage of the member. Keep it while the
-    // verdict is unknown, which happens when the connection to the cluster is lost.
-    if (after.verdict() != Verdict::Dead && after.verdict() != Verdict::Unknown) {
-        tracking.acknowledged = false;
+    const NodeEvaluation* last = nullptr;
+    if (after.verdict() == Verdict::Unknown && update.before) {
+        last = &*update.before->evaluation();
+    } else if (after.verdict() != Verdict::Unknown && update.lastKnown) {
+        last = &*update.lastKnown;
     }
-    after.isAcknowledged = tracking.acknowledged;
-    const NodeEvaluation* known = update.lastKnown ? &*update.lastKnown : nullptr;
-    const NodeEvaluation* last = after.verdict() == Verdict::Unknown ? before : known;
-    const bool same = last && last->verdict() == after.verdict() &&
-                      last->nodeVerdict.disputed == after.nodeVerdict.disputed;
-    after.since = same ? last->since : inputs.now;
-    after.isStartTimeEstimated =
-        same ? last->isStartTimeEstimated : isStartTimeUnknown(inputs, update);
-    after.flapCount = before ? before->flapCount : 0;
-    if (before) {
-        after.joinedAt = before->joinedAt;
+    const bool isUnchanged = last && last->verdict() == after.verdict() &&
+                             last->nodeVerdict.disputed == after.nodeVerdict.disputed;
+    if (isUnchanged) {
+        after.since = last->since;
+        after.isStartTimeEstimated = last->isStartTimeEstimated;
     } else {
-        after.joinedAt = update.hasBaseline ? std::optional(inputs.now) : std::nullopt;
+        after.since = inputs.now;
+        after.isStartTimeEstimated = isStartTimeUnknown(inputs, update);
     }
-    const bool wasFailing =
-        known && (known->verdict() == Verdict::Dead || known->verdict() == Verdict::Suspect);
+}
+
+void updateJoinTimeAndFlaps(base::Instant now, RowUpdate& update) {
+    NodeEvaluation& after = update.evaluation;
+    if (update.before) {
+        after.joinedAt = update.before->evaluation()->joinedAt;
+        after.flapCount = update.before->evaluation()->flapCount;
+    } else if (update.hasBaseline) {
+        after.joinedAt = now;
+    }
+    const bool wasFailing = update.lastKnown && isSuspectOrDeadVerdict(update.lastKnown->verdict());
     if (wasFailing && after.verdict() == Verdict::Alive) {
         ++after.flapCount;
     }
-    if (tracking.isOnlyRestored && isKnownToCluster(inputs, votes, update)) {
-        tracking.isOnlyRestored = false;
+}
+
+/// Records since when no current member list has included the member.
+void updateReapTime(const EvaluationInputs& inputs, const VerdictInputs& votes, RowUpdate& update) {
+    const bool isReaped =
+        inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
+    if (!isReaped) {
+        return;
+    }
+    NodeEvaluation& after = update.evaluation;
+    if (update.before && update.before->reapedSince()) {
+        after.reapedSince = update.before->reapedSince();
+        after.isReapTimeEstimated = update.before->evaluation()->isReapTimeEstimated;
+    } else {
+        after.reapedSince = inputs.now;
+        after.isReapTimeEstimated = isStartTimeUnknown(inputs, update);
+    }
+}
+
+/// Marks the running local node and a stopped node of Swimscope. With raw metadata, nothing else
+/// identifies their entries.
+void markSwimscopeNode(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                       RowUpdate& update) {
+    const MemberStatus* before = update.before;
+    const bool wasSwimscopeNode =
+        before && before->isSwimscopeNode() && before->address() == update.identity->address();
+    if (isLocalMember(inputs, update.name) || (wasSwimscopeNode && !votes.responds)) {
+        update.evaluation.isSwimscopeNode = true;
+    }
+}
+
+void updateLeaveTime(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                     RowUpdate& update) {
+    std::optional<base::Instant>& seenAt = update.tracking.leaveSeenAt;
+    const bool isListedAsLeft = votes.tally.left + votes.serfLeft > 0;
+    if (isListedAsLeft && update.evaluation.verdict() != Verdict::Left) {
+        seenAt = inputs.now;
+    } else {
+        seenAt = std::max(seenAt, inputs.suspicions.findLastLeave(update.name));
+    }
+}
+
+void updateMemberHistory(const EvaluationInputs& inputs, const Tally& tally, RowUpdate& update) {
+    const NodeEvaluation* before = update.before ? &*update.before->evaluation() : nullptr;
+    MemberHistory history = before ? *before->history : MemberHistory();
+    history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
+    updateAbsence(inputs, update, history);
+    updateFailureTime(inputs, update, history);
+    updateDisagreement(inputs, tally, update, history);
+    // An unchanged history is shared, which saves an allocation for each member.
+    if (before && *before->history == history) {
+        update.evaluation.history = before->history;
+    } else {
+        update.evaluation.history = base::Shared<MemberHistory>(std::move(history));
+    }
+}
+
+}  // namespace
+
+void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
+    NodeEvaluation& after = update.evaluation;
+
+    // 1. The inputs of the verdict: the votes, the identity and the product's data.
+    VerdictInputs votes = collectVerdictInputs(inputs, update);
+    applyLocalReport(inputs, update, votes);
+    updateIdentity(inputs.apps, selectNewestEntry(inputs, update.row), update);
+    applyProductData(inputs.apps, update);
+
+    // 2. The verdict, which no later step changes.
+    after.nodeVerdict = decideVerdict(inputs, votes, update);
+
+    // 3. The details of the verdict.
+    updateMemberAcknowledgment(update);
+    updateVerdictStart(inputs, update);
+    updateJoinTimeAndFlaps(inputs.now, update);
+    if (update.tracking.isOnlyRestored && isKnownToCluster(inputs, votes, update)) {
+        update.tracking.isOnlyRestored = false;
     }
     countAgreeingObservers(inputs, votes, update);
+    updateSuspecters(inputs, votes.tally, update);
     if (inputs.apps.retainedMembers()) {
         after.serfStatus = decideSerfStatus(votes);
     }
-    const bool isReaped =
-        inputs.matrix.responderCount() > 0 && votes.tally.listedCount() == 0 && !votes.responds;
-    if (isReaped) {
-        if (before && before->reapedSince) {
-            after.reapedSince = before->reapedSince;
-            after.isReapTimeEstimated = before->isReapTimeEstimated;
-        } else {
-            after.reapedSince = inputs.now;
-            after.isReapTimeEstimated = isStartTimeUnknown(inputs, update);
-        }
-    }
+    updateReapTime(inputs, votes, update);
     if (update.reach) {
         after.lastResponse = update.reach->lastResponseTime();
         after.lossRate = update.reach->lossRate();
     }
-    // With raw metadata, nothing else identifies the entry of a local node that has stopped.
-    const bool wasSwimscopeNode =
-        before && before->isSwimscopeNode && update.before->address() == update.identity->address();
-    const bool isLocalNode = !update.name.empty() && update.name == inputs.self;
-    if (isLocalNode || (wasSwimscopeNode && !votes.responds)) {
-        after.isSwimscopeNode = true;
-    }
-    MemberHistory history = before ? *before->history : MemberHistory();
-    history.firstSuspicion = inputs.suspicions.firstSuspicion(update.name);
-    const bool isListedAsLeft =
-        votes.tally.left + votes.serfLeft > 0 && after.verdict() != Verdict::Left;
-    if (isListedAsLeft) {
-        tracking.leaveSeenAt = inputs.now;
-    } else {
-        tracking.leaveSeenAt =
-            std::max(tracking.leaveSeenAt, inputs.suspicions.findLastLeave(update.name));
-    }
-    updateAbsence(inputs, update, history);
-    updateAgentHistory(inputs, update, history);
-    updateDisagreement(inputs, votes.tally, update, history);
-    if (before && *before->history == history) {
-        after.history = before->history;
-    } else {
-        after.history = base::Shared<MemberHistory>(std::move(history));
-    }
+    markSwimscopeNode(inputs, votes, update);
+
+    // 4. The history, which reads those details.
+    updateLeaveTime(inputs, votes, update);
+    updateMemberHistory(inputs, votes.tally, update);
     updateLinkFailureCutoff(update);
 }
 
 Expiry updateExpiry(const EvaluationInputs& inputs, RowUpdate& update) {
     const NodeEvaluation& after = update.evaluation;
-    const bool unlisted = inputs.matrix.responderCount() > 0 &&
-                          inputs.matrix.tally(update.row).listedCount() == 0 &&
-                          !inputs.retained.contains(update.name);
-    const auto column = inputs.matrix.selfColumn(update.row);
-    const bool answers = column && inputs.matrix.isResponding(*column);
-    const bool hasLeft = after.verdict() == Verdict::Left && !answers;
+    const bool isUnlisted = inputs.matrix.responderCount() > 0 &&
+                            inputs.matrix.tally(update.row).listedCount() == 0 &&
+                            !inputs.retained.contains(update.name);
+    const bool hasLeft =
+        after.verdict() == Verdict::Left && !isRespondingObserver(inputs, update.row);
     const bool isLeaveExpired =
         hasLeft && after.reapedSince && inputs.now > *after.reapedSince + kLeftRetention;
-    if (updateReapState(inputs, unlisted, update)) {
+    if (updateReapState(inputs, isUnlisted, update)) {
         return Expiry::Reaped;
     }
-    return unlisted && isLeaveExpired ? Expiry::Left : Expiry::None;
+    return isUnlisted && isLeaveExpired ? Expiry::Left : Expiry::None;
 }
 
 }  // namespace swimscope::diagnosis
