@@ -21,6 +21,12 @@ constexpr base::Duration kStaleViewRetention = 10min;
 /// The measurements of a departed node are discarded after this time without a new result.
 constexpr base::Duration kDepartedRetention = 10min;
 
+/// Assigns `value` to `field`. Returns true if they differed.
+template <typename T>
+bool assignIfChanged(T& field, const T& value) {
+    return std::exchange(field, value) != value;
+}
+
 /// Stores one input. Each overload returns true if the input requires a new evaluation.
 struct InputVisitor {
     ObservationStore& store;
@@ -88,8 +94,7 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const poller::PingCompleted& event) {
-        store.reachability.handlePing(now, event);
-        store.paths.handlePing(now, event);
+        recordPing(event);
         return true;
     }
     bool operator()(const poller::PingSeriesCompleted& event) {
@@ -150,7 +155,8 @@ struct InputVisitor {
         } else if (!store.isLocalNodeDegraded()) {
             store.unansweredProbes.insert(event.node);
         }
-        return (*this)(makeLostPing(event.node));
+        recordPing(makeLostPing(event.node));
+        return true;
     }
     bool operator()(const WallClockSynced& input) {
         store.wallInstant = now;
@@ -167,7 +173,7 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const PollingPaused& input) {
-        return std::exchange(store.isPaused, input.isPaused) != input.isPaused;
+        return assignIfChanged(store.isPaused, input.isPaused);
     }
     bool operator()(const LocalAddressesFound& input) {
         store.reachability.addLocalAddresses(input.addresses);
@@ -182,7 +188,7 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const InboundUdpChecked& input) {
-        return std::exchange(store.inboundUdpBlocked, !input.reachable) == input.reachable;
+        return assignIfChanged(store.inboundUdpBlocked, !input.reachable);
     }
     bool operator()(const UdpProbingChanged& input) {
         if (input.isEnabled == store.probingSince.has_value() &&
@@ -194,14 +200,12 @@ struct InputVisitor {
         return true;
     }
     bool operator()(const NodeCountExpected& input) {
-        return std::exchange(store.expectedNodeCount, input.count) != input.count;
+        return assignIfChanged(store.expectedNodeCount, input.count);
     }
     bool operator()(const ConfiguredAgent& input) {
-        return std::exchange(store.agent.config, input) != input;
+        return assignIfChanged(store.agent.config, input);
     }
-    bool operator()(const PodsListed& input) {
-        return std::exchange(store.pods.list, input) != input;
-    }
+    bool operator()(const PodsListed& input) { return assignIfChanged(store.pods.list, input); }
     bool operator()(const RaftQueryingChanged& input) {
         store.raft.querying = input;
         // The first member list causes an evaluation anyway.
@@ -242,18 +246,19 @@ struct InputVisitor {
             const bool isRoutine = reach && !reach->hasAnyLoss();
             poller::PingCompleted ack{event.node, {}, report->rtt, event.payload};
             ack.isLate = report->outcome == PingOutcome::Late;
-            (*this)(ack);
+            recordPing(ack);
             return !isRoutine;
         }
-        store.paths.handlePing(now, makeLostPing(event.node));
+        const poller::PingCompleted lost = makeLostPing(event.node);
+        store.paths.handlePing(now, lost);
         if (event.kind == swim::ProbeKind::Stream) {
             store.reachability.handlePing(
                 now, {event.node, {}, base::Duration::zero(), {}, /*viaTcp=*/true});
         }
         if (report->outcome == PingOutcome::Indirect) {
-            store.reachability.handleIndirectAck(now, makeLostPing(event.node));
+            store.reachability.handleIndirectAck(now, lost);
         } else {
-            store.reachability.handlePing(now, makeLostPing(event.node));
+            store.reachability.handlePing(now, lost);
         }
         return true;
     }
@@ -261,39 +266,9 @@ struct InputVisitor {
     bool operator()(const HistoryRestored& input) {
         for (const SavedMember& member : input.members) {
             store.rememberAddress(member.address);
-            // A session reports a restored node as left if that node has moved to another cluster.
-            const auto row = store.matrix.findMember(member.name);
-            const bool isListed = row && store.matrix.newestEntry(*row) != nullptr;
-            if (store.tracker.hasMember(member.name) &&
-                (isListed || member.verdict != Verdict::Left)) {
-                continue;
+            if (needsRestoring(member)) {
+                restoreMember(member);
             }
-            NodeEvaluation saved;
-            saved.isAcknowledged = member.isAcknowledged;
-            saved.wasEverListed = !member.meta.empty();
-            saved.role = store.appStates.products().describeMember(member.meta);
-            store.appStates.handleRestoredRole(*saved.role);
-            saved.nodeVerdict.verdict = member.verdict;
-            // A node that was alive may have been down between the runs, so its uptime restarts
-            // now.
-            const bool wasAlive = member.verdict == Verdict::Alive;
-            saved.since = wasAlive ? now : store.toPastInstant(member.since, now);
-            // The history does not show whether a node left gracefully or failed before its
-            // removal.
-            saved.isStartTimeEstimated =
-                wasAlive || member.verdict == Verdict::Left || member.isStartTimeEstimated;
-            if (isSwimscopeNode(member)) {
-                // The marker was not the node's metadata. The cluster's entry adds the row.
-                saved.isSwimscopeNode = true;
-                saved.wasEverListed = false;
-                store.tracker.restore({wire::Identity::create(member.name, member.address, {}, {}),
-                                       std::move(saved)});
-                continue;
-            }
-            store.tracker.restore(
-                {wire::Identity::create(member.name, member.address, member.meta, {}),
-                 std::move(saved)});
-            store.matrix.addMember(member.name);
         }
         return true;
     }
@@ -321,6 +296,48 @@ struct InputVisitor {
             store.matrix.removeMembers({name});
         }
         return true;
+    }
+
+    /// Returns true unless this run already knows more about the member than the history does.
+    bool needsRestoring(const SavedMember& member) const {
+        if (!store.tracker.hasMember(member.name)) {
+            return true;
+        }
+        // A session reports a restored node as left if that node has moved to another cluster.
+        const auto row = store.matrix.findMember(member.name);
+        const bool isListed = row && store.matrix.newestEntry(*row) != nullptr;
+        return member.verdict == Verdict::Left && !isListed;
+    }
+
+    void restoreMember(const SavedMember& member) {
+        NodeEvaluation saved;
+        saved.isAcknowledged = member.isAcknowledged;
+        saved.wasEverListed = !member.meta.empty();
+        saved.role = store.appStates.products().describeMember(member.meta);
+        store.appStates.handleRestoredRole(*saved.role);
+        saved.nodeVerdict.verdict = member.verdict;
+        // A node that was alive may have been down between the runs, so its uptime restarts now.
+        const bool wasAlive = member.verdict == Verdict::Alive;
+        saved.since = wasAlive ? now : store.toPastInstant(member.since, now);
+        // The history does not show whether a node left gracefully or failed before its removal.
+        saved.isStartTimeEstimated =
+            wasAlive || member.verdict == Verdict::Left || member.isStartTimeEstimated;
+        if (isSwimscopeNode(member)) {
+            // The marker was not the node's metadata. The cluster's entry adds the row.
+            saved.isSwimscopeNode = true;
+            saved.wasEverListed = false;
+            store.tracker.restore(
+                {wire::Identity::create(member.name, member.address, {}, {}), std::move(saved)});
+            return;
+        }
+        store.tracker.restore({wire::Identity::create(member.name, member.address, member.meta, {}),
+                               std::move(saved)});
+        store.matrix.addMember(member.name);
+    }
+
+    void recordPing(const poller::PingCompleted& ping) {
+        store.reachability.handlePing(now, ping);
+        store.paths.handlePing(now, ping);
     }
 
     /// Records a state change in the local node's member list as gossip sent by the local node.
@@ -377,13 +394,15 @@ void dropDuplicateViews(ViewMatrix& matrix) {
             named.insert(matrix.view(i)->address);
         }
     }
-    const auto cannotBeUnnamed = [&matrix](const poller::ViewRow& row) {
+    // The sender lists itself as alive, and has no current list under its name.
+    const auto mayBeSender = [&matrix](const poller::ViewRow& row) {
         const auto column = matrix.findObserver(row.name());
-        return row.state != wire::NodeState::Alive || (column && matrix.isResponding(*column));
+        const bool hasNamedView = column && matrix.isResponding(*column);
+        return row.state == wire::NodeState::Alive && !hasNamedView;
     };
     for (const poller::MemberViewRef& view : unnamed) {
-        if (named.contains(view->address) ||
-            (!named.empty() && std::ranges::all_of(view->rows, cannotBeUnnamed))) {
+        const bool isSenderNamed = !named.empty() && std::ranges::none_of(view->rows, mayBeSender);
+        if (isSenderNamed || named.contains(view->address)) {
             matrix.removeObserver(ObserverKey(view->address));
         }
     }
@@ -395,6 +414,7 @@ std::vector<ObserverKey> findObsoleteViews(base::Instant now, const ViewMatrix& 
                                            const MemberStatuses& members,
                                            const std::vector<std::string>& expired) {
     std::vector<ObserverKey> obsolete;
+    // The columns of the reaped observers, newest first.
     std::multimap<base::Instant, std::size_t, std::greater<>> reaped;
     for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
         if (matrix.isResponding(column)) {
@@ -410,10 +430,10 @@ std::vector<ObserverKey> findObsoleteViews(base::Instant now, const ViewMatrix& 
         }
     }
     std::size_t count = 0;
-    for (const auto& entry : reaped) {
+    for (const auto& [receivedAt, column] : reaped) {
         ++count;
         if (count > kMaxReapedViews) {
-            obsolete.push_back(matrix.observers()[entry.second]);
+            obsolete.push_back(matrix.observers()[column]);
         }
     }
     return obsolete;
@@ -432,6 +452,47 @@ base::Instant findReapCutoff(const MemberStatuses& members) {
     }
     std::ranges::sort(times, std::greater());
     return times[kMaxMeasuredReapedNodes - 1];
+}
+
+/// Returns true if this host may be cut off from the cluster. A node on this host still responds
+/// then, and lists every other node as dead.
+bool mayThisHostBeCutOff(const ObservationStore& store) {
+    // The node in the engine's pod responds even if that pod is isolated, so an isolation is
+    // assumed until the first round has ruled it out.
+    if (!store.cadence.hasCompletedRound() &&
+        store.pods.hasReachedOnlyEnginePod(store.reachability)) {
+        return true;
+    }
+    if (!store.pods.listPodsBehindIsolation(store.reachability).empty()) {
+        return true;
+    }
+    const auto isSilent = [](const ReachabilityTracker::Entry* node) {
+        return node->second.isUnresponsive() && !node->second.isHostReachable();
+    };
+    return std::ranges::all_of(store.reachability.referenceNodes(), isSilent);
+}
+
+/// Returns true if the node's member list was fetched at or after `cutoff`, and the node still
+/// responds.
+bool hasCurrentView(const Reachability& reach, base::Instant cutoff) {
+    const bool isFresh = reach.fetchedAt() && *reach.fetchedAt() >= cutoff;
+    return isFresh && !reach.isFetchFailing() && !reach.isUnresponsive();
+}
+
+/// Returns true if the local node's member list votes. A network failure on this host makes all
+/// peers appear dead in that list, so a peer must respond. Such a failure cannot make them appear
+/// to have left.
+bool isLocalViewReliable(const ObservationStore& store, std::size_t column,
+                         bool hasRespondingPeer) {
+    const auto& rows = store.matrix.view(column)->rows;
+    if (rows.size() <= 1) {
+        return false;
+    }
+    const bool isOnlyView = store.matrix.observers().size() == 1;
+    const bool haveAllPeersLeft = std::ranges::all_of(rows, [&store](const poller::ViewRow& row) {
+        return row.name() == store.self || row.state == wire::NodeState::Left;
+    });
+    return hasRespondingPeer || haveAllPeersLeft || isOnlyView;
 }
 
 }  // namespace
@@ -477,47 +538,28 @@ bool ObservationStore::isAwaitingFirstContacts(base::Instant now) const {
 }
 
 void ObservationStore::updateResponders(base::Instant now) {
-    const base::Instant from = viewCutoff(now);
-    const auto responders = reachability.referenceNodes();
-    // The node in the engine's pod responds even if that pod is isolated. It then lists every other
-    // node as dead, so its member list does not count until an isolation is ruled out.
-    const bool mayBeIsolated =
-        (!cadence.hasCompletedRound() && pods.hasReachedOnlyEnginePod(reachability)) ||
-        !pods.listPodsBehindIsolation(reachability).empty();
-    const bool connectionLost =
-        mayBeIsolated ||
-        std::none_of(responders.begin(), responders.end(), [](const auto* responder) {
-            return !responder->second.isUnresponsive() || responder->second.isHostReachable();
-        });
-    bool anyPeerResponds = false;
-    for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
-        const std::string& name = matrix.observers()[i].text();
+    const base::Instant cutoff = viewCutoff(now);
+    const bool mayBeCutOff = mayThisHostBeCutOff(*this);
+    bool hasRespondingPeer = false;
+    for (std::size_t column = 0; column < matrix.observers().size(); ++column) {
+        const std::string& name = matrix.observers()[column].text();
         if (!self.empty() && name == self) {
             continue;
         }
         const Reachability* reach = reachability.find(name);
-        const bool isViewFresh = reach && reach->fetchedAt() && *reach->fetchedAt() >= from;
-        const bool isReachable = reach && !reach->isFetchFailing() && !reach->isUnresponsive();
         const bool isCutOffWithThisHost =
-            reach && connectionLost && reachability.isOnThisHost(reach->address());
-        const bool responding = isViewFresh && isReachable && !isCutOffWithThisHost;
-        matrix.setResponding(i, responding);
-        if (responding) {
-            anyPeerResponds = true;
+            reach && mayBeCutOff && reachability.isOnThisHost(reach->address());
+        const bool isResponding = reach && hasCurrentView(*reach, cutoff) && !isCutOffWithThisHost;
+        matrix.setResponding(column, isResponding);
+        if (isResponding) {
+            hasRespondingPeer = true;
         }
     }
     dropDuplicateViews(matrix);
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
-    // Count the local node's member list only if it includes peers and some peer responds.
-    // Otherwise a network failure on this host would make all peers appear dead. Such a failure
-    // cannot make them appear to have left.
     if (localColumn) {
-        const auto& rows = matrix.view(*localColumn)->rows;
-        const bool haveAllLeft = std::ranges::all_of(rows, [this](const poller::ViewRow& row) {
-            return row.name() == self || row.state == wire::NodeState::Left;
-        });
-        const bool isReliable = anyPeerResponds || haveAllLeft || matrix.observers().size() == 1;
-        matrix.setResponding(*localColumn, rows.size() > 1 && isReliable);
+        matrix.setResponding(*localColumn,
+                             isLocalViewReliable(*this, *localColumn, hasRespondingPeer));
     }
 }
 
@@ -592,19 +634,19 @@ void ObservationStore::updateInstances(base::Instant now, const Conclusions& pre
 }
 
 void ObservationStore::removeNodes(const std::vector<std::string>& nodes) {
+    if (nodes.empty()) {
+        return;
+    }
     for (const std::string& name : nodes) {
         removeView(ObserverKey(name));
     }
-    if (!nodes.empty()) {
-        matrix.removeMembers(nodes);
-        for (const std::string& name : nodes) {
-            // Keep the node's data if its matrix row was not removed. The row stays while
-            // any stored member list still includes the node.
-            if (!matrix.findMember(name)) {
-                reachability.remove(name);
-                paths.remove(name);
-                tracker.remove(name);
-            }
+    matrix.removeMembers(nodes);
+    for (const std::string& name : nodes) {
+        // The row stays while a stored member list includes the node, and so does the node's data.
+        if (!matrix.findMember(name)) {
+            reachability.remove(name);
+            paths.remove(name);
+            tracker.remove(name);
         }
     }
 }
@@ -618,7 +660,7 @@ std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant
     if (!self.empty() && std::none_of(members.begin(), members.end(), isExpectedPeer)) {
         return std::nullopt;
     }
-    const base::Instant from = freshnessCutoff(now);
+    const base::Instant cutoff = freshnessCutoff(now);
     auto responders = reachability.referenceNodes();
     // Refused connections show that the network works, so the nodes on this host count too.
     const auto isRefusing = [](const auto* node) { return node->second.isConnectionRefused(); };
@@ -632,21 +674,22 @@ std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant
     base::Instant last{};
     for (const ReachabilityTracker::Entry* responder : responders) {
         const Reachability& reach = responder->second;
-        const auto answer = reach.lastResponseTime();
-        if (answer && *answer >= from && !reach.isUnresponsive()) {
+        const auto respondedAt = reach.lastResponseTime();
+        if (respondedAt && *respondedAt >= cutoff && !reach.isUnresponsive()) {
             return std::nullopt;
         }
-        last = std::max(last, answer.value_or(base::Instant{}));
+        last = std::max(last, respondedAt.value_or(base::Instant{}));
     }
     return last == base::Instant{} ? std::nullopt : std::optional(last);
 }
 
 std::vector<base::Endpoint> ObservationStore::unreachableAddresses(base::Instant now) const {
-    const base::Instant from = freshnessCutoff(now);
+    const base::Instant cutoff = freshnessCutoff(now);
     std::vector<base::Endpoint> addresses;
     for (const auto& [name, reach] : reachability.all()) {
-        if (reach.isFetchFailing() && reach.failure()->lastAt >= from &&
-            name == reach.address().toString()) {
+        // An endpoint is tracked under its address until its node is known.
+        const bool isFailing = reach.isFetchFailing() && reach.failure()->lastAt >= cutoff;
+        if (isFailing && name == reach.address().toString()) {
             addresses.push_back(reach.address());
         }
     }
@@ -661,9 +704,11 @@ bool ObservationStore::isUnknownAddress(const base::Endpoint& address) const {
     const auto hasAddress = [&address](const MemberStatus& member) {
         return member.address() == address;
     };
-    return !formerAddresses.contains(address) &&
-           std::ranges::any_of(formerAddresses, hasSameVersion) &&
-           std::none_of(tracker.members().begin(), tracker.members().end(), hasAddress);
+    if (formerAddresses.contains(address) ||
+        std::ranges::none_of(formerAddresses, hasSameVersion)) {
+        return false;
+    }
+    return std::none_of(tracker.members().begin(), tracker.members().end(), hasAddress);
 }
 
 void ObservationStore::rememberAddress(const base::Endpoint& address) {

@@ -26,6 +26,16 @@ namespace swimscope::diagnosis {
 
 /// The state that the analyzer has accumulated from its inputs. It passes each input to the
 /// trackers that use it, and decides which of the stored data is still current.
+///
+/// Stored data has three ages:
+/// 1. Current. A response counts until freshnessCutoff() passes it, and a member list until
+///    viewCutoff() does. Only the current list of a responding node votes (updateResponders()).
+/// 2. Stale. The data no longer votes, but still provides the addresses and the past of the nodes.
+/// 3. Removed. pruneStaleState() and pruneDepartedNodes() bound the memory. A member keeps its row
+///    and its measurements while a stored member list includes it.
+///
+/// The local node's member list is stored like any other, but is never a response: it arrives even
+/// while this host is cut off.
 struct ObservationStore {
     /// `products` must outlive the store.
     explicit ObservationStore(const ProductList& products) : appStates(products) {}
