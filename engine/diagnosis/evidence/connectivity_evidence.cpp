@@ -1,10 +1,11 @@
+#include "engine/diagnosis/evidence/connectivity_evidence.h"
+
 #include <algorithm>
 #include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
 
-#include "engine/diagnosis/evidence/evidence.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -46,8 +47,6 @@ public:
         addPeerLossFacts();
         addGroupLossFacts();
         addSuspecterFacts();
-        attributeSuspicionsToLossyNode();
-        attributeSuspicionsToSharedAddress();
     }
 
 private:
@@ -61,18 +60,8 @@ private:
                                        m_out.links.since, m_out.links.lastFailureAt});
     }
 
-    /// Returns true if a failed probe to or from the node is evidence about the network.
-    bool isEvaluated(const std::string& name) const {
-        const MemberStatus* status = findStatus(m_snapshot, name);
-        if (!status || status->isSwimscopeNode()) {
-            return false;
-        }
-        const Reachability* reach = m_snapshot.reachability().find(name);
-        const bool isDown =
-            status->verdict() == Verdict::Dead || status->verdict() == Verdict::Left;
-        const bool hasAmbiguousAddress = reach && reach->hasAmbiguousAddress();
-        return !isDown && !hasAmbiguousAddress &&
-               !m_evidence.factsOf(m_snapshot, name).hasAny(kFaultsThatFailLinks);
+    bool canTestLinks(const std::string& name) const {
+        return diagnosis::canTestLinks(m_snapshot, m_evidence, name);
     }
 
     /// Returns the pattern of the failed links, without the remains of a separation. Links are
@@ -88,7 +77,7 @@ private:
         LinkPattern links = readLinkMatrix(
             m_snapshot, m_observed.store.links,
             m_snapshot.isOneShot() ? base::Instant::min() : validFrom, m_evidence.rechecks,
-            [this](const std::string& name) { return isEvaluated(name); });
+            [this](const std::string& name) { return canTestLinks(name); });
         if (wasRecentlyPartitioned()) {
             links.cutOffNodes.clear();
             if (!links.bridges.empty() || wasLinkRecentlyRepaired()) {
@@ -257,7 +246,7 @@ private:
             if (failedAt < findPathRecovery(name)) {
                 continue;
             }
-            if (isEvaluated(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
+            if (canTestLinks(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
                 // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
                 node(name).facts.add(Fact::PeerLinksLossy,
                                      !isSuspected(name, from) && !mayLossBeCommon);
@@ -280,7 +269,7 @@ private:
                                             m_observed.previous.separation.separatedAt);
         m_out.groups =
             findLossyGroups(m_observed.store.links, from,
-                            [this](const std::string& name) { return isEvaluated(name); });
+                            [this](const std::string& name) { return canTestLinks(name); });
         m_evidence.cluster.add(Fact::GroupsLossy, !m_out.groups.empty());
     }
 
@@ -293,49 +282,6 @@ private:
             const bool isFirstSuspicion = suspecters.insert(symptom.other).second;
             if (!isFirstSuspicion) {
                 node(symptom.other).facts.add(Fact::SuspectsPeers);
-            }
-        }
-    }
-
-    /// A lossy node suspects healthy peers and drops the refutations that it should relay. Member
-    /// lists then show only which node adopted a suspicion, so they cannot identify its origin.
-    void attributeSuspicionsToLossyNode() {
-        const auto lossy = m_evidence.nodesWith({Fact::PathLossy});
-        if (lossy.empty()) {
-            return;
-        }
-        for (Symptom& symptom : m_evidence.symptoms) {
-            const auto member = m_snapshot.matrix().findMember(symptom.node);
-            const bool isPeerReport =
-                Facts{Fact::ReportedSuspect, Fact::ReportedDead}.has(symptom.kind);
-            const bool isResponding = member && m_snapshot.isResponding(*member);
-            if (!isPeerReport || !isResponding || !isEvaluated(symptom.node)) {
-                continue;
-            }
-            const Tally tally = m_snapshot.matrix().tally(*member);
-            const auto first = m_observed.store.suspicions.firstSuspicion(symptom.node);
-            if (first && first->fromGossip) {
-                symptom.other = first->suspecter;
-            } else if (2 * tally.alive > tally.total()) {
-                symptom.other = lossy.front()->name();
-            }
-        }
-    }
-
-    /// A node with a shared address misses the acks that reach the other host, so it keeps
-    /// suspecting healthy peers.
-    void attributeSuspicionsToSharedAddress() {
-        const auto sharing = m_evidence.nodesWith({Fact::SharedAddress});
-        if (sharing.empty()) {
-            return;
-        }
-        for (Symptom& symptom : m_evidence.symptoms) {
-            const auto member = m_snapshot.matrix().findMember(symptom.node);
-            const bool isSuspicion =
-                Facts{Fact::RepeatedRefutes, Fact::ReportedSuspect}.has(symptom.kind);
-            const bool isResponding = member && m_snapshot.isResponding(*member);
-            if (isSuspicion && isResponding && isEvaluated(symptom.node)) {
-                symptom.other = sharing.front()->name();
             }
         }
     }
@@ -516,7 +462,7 @@ private:
         if (!isFailing || link->lastFailure() < m_snapshot.now() - kLinkFailureLifetime) {
             return false;
         }
-        return isEvaluated(a) && isEvaluated(b);
+        return canTestLinks(a) && canTestLinks(b);
     }
 
     /// Returns the parts of a group between which every link was tested and fails. Returns the
@@ -702,6 +648,19 @@ private:
 };
 
 }  // namespace
+
+bool canTestLinks(const ClusterSnapshot& snapshot, const Evidence& evidence,
+                  const std::string& name) {
+    const MemberStatus* status = findStatus(snapshot, name);
+    if (!status || status->isSwimscopeNode()) {
+        return false;
+    }
+    const Reachability* reach = snapshot.reachability().find(name);
+    const bool isDown = status->verdict() == Verdict::Dead || status->verdict() == Verdict::Left;
+    const bool hasAmbiguousAddress = reach && reach->hasAmbiguousAddress();
+    return !isDown && !hasAmbiguousAddress &&
+           !evidence.factsOf(snapshot, name).hasAny(kFaultsThatFailLinks);
+}
 
 void collectConnectivityEvidence(const Observations& observed, Evidence& evidence) {
     ConnectivityCollector(observed, evidence).collect();

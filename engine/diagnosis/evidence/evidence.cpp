@@ -65,6 +65,7 @@ Evidence collectEvidence(const Observations& observed) {
     evidence.pools = findPools(observed);
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());
+    reconcileEvidence(observed, evidence);
     // The collectors may have added symptoms.
     addSymptomFacts();
     for (auto& [member, node] : evidence.nodes) {

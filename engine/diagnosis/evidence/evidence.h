@@ -138,6 +138,10 @@ void collectConnectivityEvidence(const Observations& observed, Evidence& evidenc
 void collectHostLinkEvidence(const Observations& observed, Evidence& evidence);
 void collectLifecycleEvidence(const Observations& observed, Evidence& evidence);
 
+/// Resolves the overlaps between the results of the collectors. No other pass changes or removes a
+/// result.
+void reconcileEvidence(const Observations& observed, Evidence& evidence);
+
 /// Returns the symptoms of the members in member order. Nodes that are run by a Swimscope instance
 /// are skipped, because they only monitor the cluster.
 std::vector<Symptom> collectSymptoms(const Observations& observed, RecheckRequests& rechecks);

@@ -89,36 +89,6 @@ bool isFailureConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& nod
            isExitConfirmed(snapshot, node);
 }
 
-/// A node can be suspected long before it fails, for example across a partition. The symptoms of
-/// the failure do not predate its last response.
-void dateFailureSymptoms(const ClusterSnapshot& snapshot, Evidence& evidence) {
-    for (Symptom& symptom : evidence.symptoms) {
-        const Reachability* reach = snapshot.reachability().find(symptom.node);
-        if (reach && reach->isUnresponsive() && !snapshot.isOneShot()) {
-            symptom.since =
-                std::max(symptom.since, reach->lastResponseTime().value_or(symptom.since));
-        }
-    }
-}
-
-/// Replaces the failed poll of a node that has just exited with Fact::PortClosed. Until the peers
-/// react, a crash is indistinguishable from a restart or a leave.
-void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
-    for (Symptom& symptom : evidence.symptoms) {
-        const auto member = snapshot.matrix().findMember(symptom.node);
-        if (symptom.kind != Fact::FetchFailed || !member || snapshot.isOneShot()) {
-            continue;
-        }
-        const NodeEvidence& node = evidence.node(snapshot, *member);
-        const bool isUnconfirmedExit =
-            node.facts.has(Fact::ProcessExited) && !node.facts.has(Fact::FailureConfirmed);
-        if (isUnconfirmedExit && (snapshot.now() < symptom.since + kExitGraceTime ||
-                                  node.facts.has(Fact::ReportedSuspect))) {
-            symptom.kind = Fact::PortClosed;
-        }
-    }
-}
-
 /// An absence is a restart only if the port was closed, which proves that the process exited.
 void addRestartFacts(base::Instant now, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
@@ -298,8 +268,6 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
         node.facts.add(Fact::ProcessSilent, isProcessSilent(node.facts));
         node.facts.add(Fact::FailureConfirmed, hasBaseline && isFailureConfirmed(snapshot, node));
     }
-    dateFailureSymptoms(snapshot, evidence);
-    markClosedPorts(snapshot, evidence);
     // An InstanceRegistry counts the exits by instance ID, which survives a new address.
     if (!observed.store.appStates.instances()) {
         addRenamedRestartSymptoms(snapshot.now(), evidence);
