@@ -265,6 +265,18 @@ def no_causes_in_tracker(tree):
                 yield Violation(source.path, line, "declare a property in Rule")
 
 
+def collectors_only_add(tree):
+    """A collector of evidence does not change or remove the symptoms and facts of another."""
+    edit = re.compile(r"\berase(?:_if)?\((?:m_)?evidence\.|\b(?:facts|cluster)\.remove\("
+                      r"|evidence\.symptoms\.(?:erase|clear|pop_back)\b"
+                      r"|(?<!const )\b(?:Symptom|auto)& \w+ : (?:m_)?evidence\.symptoms\b")
+    for source in tree.engine():
+        if (source.layer in ("diagnosis", "products")
+                and source.path != "engine/diagnosis/evidence/reconciliation.cpp"):
+            for line, _ in source.matches(edit, source.code):
+                yield Violation(source.path, line, "change evidence only in reconcileEvidence()")
+
+
 def full_include_paths(tree):
     """A project header is included by its path from the root, which shows its layer."""
     generated = re.compile(r"(\.moc|\.pb\.h)$|(^|/)(ui_|moc_|qrc_)")
@@ -616,7 +628,8 @@ def _walked_names(source):
 
 
 RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the_feed,
-         no_causes_in_tracker, full_include_paths, libraries, system_headers_in_platform,
+         no_causes_in_tracker, collectors_only_add,
+         full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,

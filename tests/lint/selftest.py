@@ -84,6 +84,15 @@ class IncludeRules(RuleTest):
         self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/finding_a.h", text)
         self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
 
+    def test_collectors_only_add(self):
+        folder = "engine/diagnosis/evidence/"
+        for text in ["std::erase_if(evidence.symptoms, f);\n", "node.facts.remove(fact);\n",
+                     "for (Symptom& symptom : m_evidence.symptoms) {}\n"]:
+            self.assertViolates(rules.collectors_only_add, folder + "a.cpp", text)
+            self.assertPasses(rules.collectors_only_add, folder + "reconciliation.cpp", text)
+        self.assertPasses(rules.collectors_only_add, folder + "a.cpp",
+                          "for (const Symptom& symptom : evidence.symptoms) {}\n")
+
     def test_front_ends_use_no_internal_event(self):
         for text in ['#include "engine/events/event_record.h"\n', "f<swim::NodeDied>(record);\n",
                      "f<poller::NewEvent>(record);\n"]:

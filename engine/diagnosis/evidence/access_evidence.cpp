@@ -128,15 +128,11 @@ void collectAccessEvidence(const Observations& observed, Evidence& evidence) {
         evidence.cluster.add(Fact::EnginePodIsolated);
         evidence.cluster.add(Fact::NoNodeResponds);
     }
-    if (!isBehindPortForward(observed.snapshot)) {
+    if (isBehindPortForward(observed.snapshot)) {
+        evidence.cluster.add(Fact::Forwarded);
+    } else {
         addUdpFacts(observed, evidence);
-        return;
     }
-    // Failed polls and pings are expected, so they show nothing about the nodes.
-    evidence.cluster.add(Fact::Forwarded);
-    std::erase_if(evidence.symptoms, [](const Symptom& symptom) {
-        return Facts{Fact::FetchFailed, Fact::NoAck, Fact::PingLoss}.has(symptom.kind);
-    });
 }
 
 }  // namespace swimscope::diagnosis

@@ -52,6 +52,8 @@ struct Symptom {
     base::Instant since{};
     /// See Match::lastSampleAt.
     std::optional<base::Instant> lastSampleAt = {};
+    /// True if only a ping series shows the symptom, and the routine polls and pings do not.
+    bool isFromPingSeries = false;
 };
 
 /// The facts about one member.
@@ -97,6 +99,13 @@ struct ConnectivityEvidence {
     bool isSeparated = false;
 };
 
+/// The broken links of the node that runs on this host, as the failed polls show them.
+struct HostLinkEvidence {
+    std::string node;
+    /// Empty without Fact::HostLinksFail.
+    std::vector<std::string> unreachedPeers;
+};
+
 /// The facts that the rules match against in one evaluation.
 struct Evidence {
     std::vector<Symptom> symptoms;
@@ -113,6 +122,11 @@ struct Evidence {
     /// The later polls that the collectors need before they can add a symptom or fact.
     RecheckRequests rechecks;
     std::vector<DuplicateProcesses> duplicateProcesses;
+    /// Rules find these links in `connectivity`, to which reconcileEvidence() adds them.
+    HostLinkEvidence hostLinks;
+    /// By row, the successor that the product's registry names, or nullopt if the registry rules
+    /// one out. reconcileEvidence() applies them to `nodes`.
+    std::map<std::size_t, std::optional<std::string_view>> registrySuccessors;
 
     /// Returns the entry of a member, and adds it if there is none.
     NodeEvidence& node(const ClusterSnapshot& snapshot, std::size_t member);
@@ -125,8 +139,8 @@ struct Evidence {
 
 std::vector<std::string> listNames(const std::vector<const NodeEvidence*>& nodes);
 
-/// Runs the collectors below in the order of their declaration. A collector may read the facts of
-/// earlier collectors. The products add their evidence last.
+/// Runs the passes below and those of the products. The definition lists them in order, with what
+/// each reads and writes.
 Evidence collectEvidence(const Observations& observed);
 
 void collectResponseEvidence(const Observations& observed, Evidence& evidence);

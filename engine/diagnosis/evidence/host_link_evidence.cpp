@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
@@ -92,7 +91,7 @@ void addHostLink(const NodeEvidence& node, const std::string& local, Phrase text
 
     evidence.symptoms.push_back(
         {Fact::LinkDown, name, local, std::move(text), *node.reach->failedSince()});
-    evidence.connectivity.links.peersOfFaultyNodes[local].push_back(name);
+    evidence.hostLinks.unreachedPeers.push_back(name);
     evidence.probeRequests.push_back({Probe::IndirectProbes, name, node.status.address()});
 }
 
@@ -168,13 +167,7 @@ void collectHostLinkEvidence(const Observations& observed, Evidence& evidence) {
     if (areMostUnreached) {
         addUntestedHostLinks(snapshot.now(), localName, evidence);
     }
-    // The failed polls are a present condition.
-    evidence.connectivity.links.lastFailureAt = snapshot.now();
-    const auto& unreached = evidence.connectivity.links.peersOfFaultyNodes[localName];
-    const std::set<std::string_view> explained(unreached.begin(), unreached.end());
-    std::erase_if(evidence.symptoms, [&explained](const Symptom& symptom) {
-        return Facts{FetchFailed, Reaped}.has(symptom.kind) && explained.contains(symptom.node);
-    });
+    evidence.hostLinks.node = localName;
 }
 
 }  // namespace swimscope::diagnosis

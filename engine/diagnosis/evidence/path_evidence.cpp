@@ -466,8 +466,13 @@ private:
                     base::Instant lastSampleAt) {
         if (!node.facts.has(kind)) {
             node.facts.add(kind);
-            m_evidence.symptoms.push_back(
-                {kind, std::string(node.name()), {}, std::move(text), since, lastSampleAt});
+            m_evidence.symptoms.push_back({kind,
+                                           std::string(node.name()),
+                                           {},
+                                           std::move(text),
+                                           since,
+                                           lastSampleAt,
+                                           /*isFromPingSeries=*/true});
         }
     }
 

@@ -8,6 +8,52 @@ namespace swimscope::diagnosis {
 
 namespace {
 
+/// Behind a port forward, failed polls and routine pings are expected, so they show nothing about
+/// the nodes.
+void dropForwardingSymptoms(Evidence& evidence) {
+    if (!evidence.cluster.has(Fact::Forwarded)) {
+        return;
+    }
+    constexpr Facts kExpected{Fact::FetchFailed, Fact::NoAck, Fact::PingLoss};
+    std::erase_if(evidence.symptoms, [&](const Symptom& symptom) {
+        return kExpected.has(symptom.kind) && !symptom.isFromPingSeries;
+    });
+}
+
+/// Adds the broken links of the node on this host to those that indirect probes have found. The
+/// peers behind these links are running, so their failed polls and their reaping are no symptoms of
+/// their own.
+void mergeHostLinks(base::Instant now, Evidence& evidence) {
+    const HostLinkEvidence& host = evidence.hostLinks;
+    if (host.unreachedPeers.empty()) {
+        return;
+    }
+    LinkPattern& links = evidence.connectivity.links;
+    std::vector<std::string>& peers = links.peersOfFaultyNodes[host.node];
+    peers.insert(peers.end(), host.unreachedPeers.begin(), host.unreachedPeers.end());
+    // The failed polls are a present condition.
+    links.lastFailureAt = now;
+    const std::set<std::string_view> explained(peers.begin(), peers.end());
+    std::erase_if(evidence.symptoms, [&explained](const Symptom& symptom) {
+        return Facts{Fact::FetchFailed, Fact::Reaped}.has(symptom.kind) &&
+               explained.contains(symptom.node);
+    });
+}
+
+/// A registry identifies instances, so it overrides the successors that addresses and join times
+/// suggest.
+void applyRegistrySuccessors(Evidence& evidence) {
+    for (const auto& [member, successor] : evidence.registrySuccessors) {
+        NodeEvidence& node = evidence.nodes.at(member);
+        if (successor) {
+            node.facts.add(Fact::HasSuccessor);
+            node.successor = *successor;
+        } else {
+            node.facts.remove(Fact::HasSuccessor);
+        }
+    }
+}
+
 /// A lossy node suspects healthy peers and drops the refutations that it should relay. Member
 /// lists then show only which node adopted a suspicion, so they cannot identify its origin.
 void attributeSuspicionsToLossyNode(const Observations& observed, Evidence& evidence) {
@@ -88,10 +134,17 @@ void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
 }  // namespace
 
 void reconcileEvidence(const Observations& observed, Evidence& evidence) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    applyRegistrySuccessors(evidence);
+    // Symptoms are removed first, because markClosedPorts() changes the kind that selects them.
+    dropForwardingSymptoms(evidence);
+    mergeHostLinks(snapshot.now(), evidence);
+    // If both apply, the shared address takes precedence.
     attributeSuspicionsToLossyNode(observed, evidence);
-    attributeSuspicionsToSharedAddress(observed.snapshot, evidence);
-    dateFailureSymptoms(observed.snapshot, evidence);
-    markClosedPorts(observed.snapshot, evidence);
+    attributeSuspicionsToSharedAddress(snapshot, evidence);
+    // markClosedPorts() reads the corrected start times.
+    dateFailureSymptoms(snapshot, evidence);
+    markClosedPorts(snapshot, evidence);
 }
 
 }  // namespace swimscope::diagnosis

@@ -122,7 +122,8 @@ public:
         std::string_view /*node*/, const app_protocols::MemberRole& /*role*/) const {
         return std::nullopt;
     }
-    /// Adds facts, symptoms and probe requests after the generic collectors.
+    /// Adds facts, symptoms and probe requests after the generic collectors, whose results it
+    /// must not change.
     virtual void collectEvidence(const Observations&, Evidence&) const {}
     /// Advances the tracker once per evaluation, after all collectors and before the rules. It may
     /// add evidence and append events.

@@ -10,10 +10,10 @@ namespace {
 
 /// Only a process with the same instance ID replaces a node that is in a ring. It does so at any
 /// address.
-void correctSuccessors(const Observations& observed, Evidence& evidence) {
+void addRegistrySuccessors(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     const RingNodes nodes(snapshot.matrix(), snapshot.reachability());
-    for (auto& [member, node] : evidence.nodes) {
+    for (const auto& [member, node] : evidence.nodes) {
         const RingNodes::Node* current =
             nodes.findInstance(stripRandomSuffix(node.name()), node.name());
         if (current && current->name != node.name() && current->isRunning()) {
@@ -24,11 +24,10 @@ void correctSuccessors(const Observations& observed, Evidence& evidence) {
             const bool hasStopped = !nodes.find(node.name())->isRunning() ||
                                     (node.reach && node.reach->isFetchFailing());
             if (isNewer && hasStopped) {
-                node.facts.add(Fact::HasSuccessor);
-                node.successor = next.name();
+                evidence.registrySuccessors[member] = next.name();
             }
         } else if (node.status.isRegistered()) {
-            node.facts.remove(Fact::HasSuccessor);
+            evidence.registrySuccessors[member] = std::nullopt;
         }
     }
 }
@@ -107,7 +106,7 @@ void DskitTracker::collectEvidence(const Observations& observed, Evidence& evide
     if (rings().empty()) {
         return;
     }
-    correctSuccessors(observed, evidence);
+    addRegistrySuccessors(observed, evidence);
     addCrashSymptoms(observed, evidence);
     addIsolationFacts(rings().front(), evidence);
     requestOrphanPolls(observed, m_tracker, evidence);
