@@ -1,10 +1,22 @@
+// Derives the facts about the connectivity between nodes from two sources:
+// - Indirect probes test single links. Their failures form a LinkPattern.
+// - Member views show which nodes list each other as alive. They form the Partitions, and lag
+//   behind the probes by the time of a suspicion.
+//
+// Indirect probes use only UDP, and memberlist falls back to a TCP ping. Failed probes therefore
+// show a separation only together with suspicions, or if other nodes bridge the groups.
+//
+// Terms:
+// - A separation is a condition in which running nodes of one cluster are cut off from each other.
+// - An outsider is a node outside the largest group.
+// - Groups are disjoint if they do not list each other, and nothing shows a network failure.
 #include "engine/diagnosis/evidence/connectivity_evidence.h"
 
 #include <algorithm>
+#include <compare>
 #include <iterator>
 #include <map>
 #include <set>
-#include <tuple>
 
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
@@ -19,33 +31,50 @@ constexpr Facts kFaultsThatFailLinks{
     Fact::PingLoss,         Fact::NoAck,         Fact::Unresponsive, Fact::MinorityKey,
     Fact::AddressContested, Fact::AllPathsLossy, Fact::Overloaded};
 
+/// Identifies a gossip pool. The groups of different pools are not expected to list each other.
+struct GossipPoolKey {
+    std::string product;
+    bool isServerPool = false;
+    std::string site;
+
+    auto operator<=>(const GossipPoolKey&) const = default;
+};
+
 class ConnectivityCollector {
 public:
     ConnectivityCollector(const Observations& observed, Evidence& evidence)
         : m_observed(observed),
           m_snapshot(observed.snapshot),
           m_evidence(evidence),
-          m_out(evidence.connectivity) {}
+          m_result(evidence.connectivity) {}
 
+    /// Runs the passes. "Reads" names the earlier passes whose results a pass needs.
     void collect() {
-        m_out.links = readCurrentLinks();
-        addLinkFacts();
+        // 1. Writes `links`.
+        m_result.links = readCurrentLinks();
+        // 2. Writes PeerLinksWork and ReachedByPeers.
+        addWorkingLinkFacts();
         addReachedByPeersFacts();
-        addBlockFacts();
-        const bool hasBaseline = m_snapshot.isOneShot() || m_snapshot.hasCompletedRound();
-        if (hasBaseline && m_observed.partitions.isPartitioned() &&
-            !hasClusterFact(Fact::GroupsBridged)) {
-            addViewFacts();
-        }
+        // 3. Reads 1. Writes PeerLinkBroken, PeerLinksFail, CutOffFromPeers, KeptAliveByTcp and
+        //    `isSeparated`.
+        addFailedLinkFacts();
+        // 4. Reads 1. Writes PeerLinkBroken, GroupsBridged, GroupsCutOff, GroupsKeptAliveByTcp,
+        //    `groups`, `isLocalNodeBridge` and `isSeparated`.
+        addProbedGroupFacts();
+        // 5. Reads 1 and GroupsBridged (4). Writes GroupsDisjoint, GroupsShareAddress,
+        //    GroupsCutOff, CutOffFromPeers, `commonAddress` and `isSeparated`. Its `groups` replace
+        //    those of 4.
+        addViewGroupFacts();
+        // 6. Reads ReachedByPeers (2). Writes AddressUnknown and FailedTogether.
         addFailedNodeFacts();
-        Facts& cluster = m_evidence.cluster;
-        cluster.add(Fact::GroupsDiverged,
-                    m_observed.partitions.isPartitioned() || !m_out.links.groups.empty());
-        cluster.add(Fact::RecentlyDiverged, m_out.isSeparated || wasRecentlySeparated());
-        cluster.add(Fact::MutualSuspicions,
-                    !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
+        // 7. Reads 1 and `isSeparated`, which is final after 5. Writes GroupsDiverged,
+        //    RecentlyDiverged and MutualSuspicions.
+        addDivergenceFacts();
+        // 8. Reads PeerLinksFail (3) and RecentlyDiverged (7). Writes PeerLinksLossy.
         addPeerLossFacts();
+        // 9. Reads `groups` and `isSeparated`. Writes GroupsLossy, and `groups` if there are none.
         addGroupLossFacts();
+        // 10. Writes SuspectsPeers.
         addSuspecterFacts();
     }
 
@@ -55,9 +84,9 @@ private:
     NodeEvidence& node(const std::string& name) {
         return m_evidence.node(m_snapshot, *m_snapshot.matrix().findMember(name));
     }
-    void addSymptom(const std::string& name, Phrase text, const std::string& peer = {}) {
+    void addLinkSymptom(const std::string& name, Phrase text, const std::string& peer = {}) {
         m_evidence.symptoms.push_back({Fact::LinkDown, name, peer, std::move(text),
-                                       m_out.links.since, m_out.links.lastFailureAt});
+                                       m_result.links.since, m_result.links.lastFailureAt});
     }
 
     bool canTestLinks(const std::string& name) const {
@@ -85,8 +114,10 @@ private:
                 links.bridges.clear();
             }
         }
-        if (links.cutOffNodes.empty() && !m_observed.partitions.isPartitioned() &&
-            history.separatedAt > m_snapshot.now() - kLinkRetestTime) {
+        const bool isStillSeparated =
+            !links.cutOffNodes.empty() || m_observed.partitions.isPartitioned();
+        const bool awaitsRetests = history.separatedAt > m_snapshot.now() - kLinkRetestTime;
+        if (awaitsRetests && !isStillSeparated) {
             links.failedLinks.clear();
             links.peersOfFaultyNodes.clear();
         }
@@ -133,16 +164,17 @@ private:
     /// complete cut would cause. Requests that list otherwise.
     bool awaitLateView(const std::string& name) {
         const Reachability* reach = m_snapshot.reachability().find(name);
-        const base::Instant due = m_out.links.since + kSuspicionDelay;
-        if (reach && !reach->isFetchFailing() &&
-            reach->fetchedAt() >= (m_snapshot.isOneShot() ? base::Instant::min() : due)) {
+        const base::Instant due = m_result.links.since + kSuspicionDelay;
+        const base::Instant cutoff = m_snapshot.isOneShot() ? base::Instant::min() : due;
+        if (reach && !reach->isFetchFailing() && reach->fetchedAt() >= cutoff) {
             return true;
         }
         m_evidence.rechecks.add(due);
         return false;
     }
 
-    void addLinkFacts() {
+    /// Marks the nodes with several recently tested links, all of which work.
+    void addWorkingLinkFacts() {
         std::map<std::string_view, int> working;
         std::set<std::string_view> failing;
         for (const auto& [names, link] : m_observed.store.links.all()) {
@@ -164,23 +196,27 @@ private:
                 m_evidence.node(m_snapshot, *member).facts.add(Fact::PeerLinksWork);
             }
         }
-        for (const auto* entry : m_out.links.failedLinks) {
+    }
+
+    void addFailedLinkFacts() {
+        for (const auto* entry : m_result.links.failedLinks) {
             const auto& [a, b] = entry->first;
             node(a).facts.add(Fact::PeerLinkBroken);
             node(b).facts.add(Fact::PeerLinkBroken);
-            addSymptom(a, phrase("Indirect probes between {0} and {1} fail", a, b), b);
+            addLinkSymptom(a, phrase("Indirect probes between {0} and {1} fail", a, b), b);
         }
-        for (const std::string& name : m_out.links.cutOffNodes) {
-            const bool isCutOff = isSuspected(name, m_out.links.since);
+        for (const std::string& name : m_result.links.cutOffNodes) {
+            const bool isCutOff = isSuspected(name, m_result.links.since);
             Facts& facts = node(name).facts;
-            facts = facts | Facts{Fact::PeerLinksFail, Fact::PeerLinkBroken};
+            facts.add(Fact::PeerLinksFail);
+            facts.add(Fact::PeerLinkBroken);
             facts.add(Fact::CutOffFromPeers, isCutOff);
             if (isCutOff) {
-                m_out.isSeparated = true;
+                m_result.isSeparated = true;
             } else if (awaitLateView(name)) {
                 facts.add(Fact::KeptAliveByTcp, !suspectsAnyPeer(name) && !wasRecentlySeparated());
             }
-            addSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
+            addLinkSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
     }
 
@@ -219,8 +255,20 @@ private:
         return recoveredAt;
     }
 
+    void addDivergenceFacts() {
+        Facts& cluster = m_evidence.cluster;
+        cluster.add(Fact::GroupsDiverged,
+                    m_observed.partitions.isPartitioned() || !m_result.links.groups.empty());
+        cluster.add(Fact::RecentlyDiverged, m_result.isSeparated || wasRecentlySeparated());
+        cluster.add(Fact::MutualSuspicions,
+                    !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
+    }
+
     /// Finds the nodes that have most of the links that failed once and then worked again.
     void addPeerLossFacts() {
+        if (hasClusterFact(Fact::RecentlyDiverged)) {
+            return;
+        }
         const base::Instant from = m_snapshot.now() - kPeerLossWindow;
         std::map<std::string, std::vector<base::Instant>> losses;
         std::size_t total = 0;
@@ -239,7 +287,7 @@ private:
             const bool isRecurring = last > first + kLinkRetestTime;
             const bool hasNearlyAllLosses =
                 times.size() >= kMinRowLinks && times.size() + 1 >= total;
-            if (!isRecurring || !hasNearlyAllLosses || hasClusterFact(Fact::RecentlyDiverged)) {
+            if (!isRecurring || !hasNearlyAllLosses) {
                 continue;
             }
             const base::Instant failedAt = m_observed.store.links.findLastFailure(name);
@@ -262,17 +310,18 @@ private:
     }
 
     void addGroupLossFacts() {
-        if (!m_out.groups.empty() || m_out.isSeparated) {
+        if (!m_result.groups.empty() || m_result.isSeparated) {
             return;
         }
         const base::Instant from = std::max(m_snapshot.now() - kPeerLossWindow,
                                             m_observed.previous.separation.separatedAt);
-        m_out.groups =
+        m_result.groups =
             findLossyGroups(m_observed.store.links, from,
                             [this](const std::string& name) { return canTestLinks(name); });
-        m_evidence.cluster.add(Fact::GroupsLossy, !m_out.groups.empty());
+        m_evidence.cluster.add(Fact::GroupsLossy, !m_result.groups.empty());
     }
 
+    /// Marks the nodes that started more than one of the current suspicions.
     void addSuspecterFacts() {
         std::set<std::string_view> suspecters;
         for (const Symptom& symptom : m_evidence.symptoms) {
@@ -286,75 +335,97 @@ private:
         }
     }
 
-    void addBlockFacts() {
-        const NodeGroups& groups = m_out.links.groups;
+    /// Returns true if a link between the local node and the group has worked since the failures
+    /// began.
+    bool reachesLocalNode(const std::vector<std::string>& group) const {
+        return std::ranges::any_of(group, [this](const std::string& name) {
+            const PeerLink* link = m_observed.store.links.find(name, m_observed.store.self);
+            return link && link->failures() == 0 && link->lastSuccess() >= m_result.links.since;
+        });
+    }
+
+    /// Classifies the groups between which indirect probes fail: as bridged, as cut off, or as kept
+    /// alive by TCP.
+    void addProbedGroupFacts() {
+        const NodeGroups& groups = m_result.links.groups;
         if (groups.empty()) {
             return;
         }
         std::size_t suspected = 0;
-        std::size_t localLinks = 0;
-        bool hasView = false;
+        std::size_t groupsReachingLocalNode = 0;
+        bool hasLateView = false;
         for (const auto& group : groups) {
-            bool reachesLocalNode = false;
             for (const std::string& name : group) {
                 node(name).facts.add(Fact::PeerLinkBroken);
-                if (isSuspected(name, m_out.links.since)) {
+                if (isSuspected(name, m_result.links.since)) {
                     ++suspected;
                 }
-                if (!hasView) {
-                    hasView = awaitLateView(name);
-                }
-                const PeerLink* link = m_observed.store.links.find(name, m_observed.store.self);
-                if (link && link->failures() == 0 && link->lastSuccess() >= m_out.links.since) {
-                    reachesLocalNode = true;
+                if (!hasLateView) {
+                    hasLateView = awaitLateView(name);
                 }
             }
-            if (reachesLocalNode) {
-                ++localLinks;
+            if (reachesLocalNode(group)) {
+                ++groupsReachingLocalNode;
             }
         }
         for (const std::string& name : groups.back()) {
-            addSymptom(name, phrase("Indirect probes between {0} and several peers fail", name));
+            addLinkSymptom(name,
+                           phrase("Indirect probes between {0} and several peers fail", name));
         }
-        m_out.groups = groups;
-        m_out.isLocalNodeBridge = localLinks > 1 && groups.front().size() > 1;
-        const bool isBridged = !m_out.links.bridges.empty() || m_out.isLocalNodeBridge;
+        m_result.groups = groups;
+        const bool doAllLinksFail = groups.front().size() == 1;
+        m_result.isLocalNodeBridge = groupsReachingLocalNode > 1 && !doAllLinksFail;
+        const bool isBridged = !m_result.links.bridges.empty() || m_result.isLocalNodeBridge;
         // If no link works, a few suspicions are normal even while TCP pings succeed.
-        const std::size_t tolerated = groups.front().size() == 1 ? groups.size() / 2 : 1;
+        const std::size_t tolerated = doAllLinksFail ? groups.size() / 2 : 1;
         const bool isCutOff = !isBridged && suspected > tolerated;
         m_evidence.cluster.add(Fact::GroupsBridged, isBridged);
         m_evidence.cluster.add(Fact::GroupsCutOff, isCutOff);
-        m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasView);
+        m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasLateView);
         if (isBridged || isCutOff) {
-            m_out.isSeparated = true;
+            m_result.isSeparated = true;
         }
+    }
+
+    /// Returns the first node of the group without a fault that separates it from its peers, or
+    /// null if there is none or if that node is unidentified.
+    const MemberStatus* findRepresentative(const std::vector<std::string>& group) const {
+        constexpr Facts kSeparatingFaults{Fact::MinorityKey, Fact::AddressContested,
+                                          Fact::AddressInvalid, Fact::RespondsElsewhere};
+        for (const std::string& name : group) {
+            if (!isSwimscopeNode(m_snapshot, name) &&
+                !m_evidence.factsOf(m_snapshot, name).hasAny(kSeparatingFaults)) {
+                return findStatus(m_snapshot, name);
+            }
+        }
+        return nullptr;
+    }
+
+    GossipPoolKey makePoolKey(const MemberStatus& status) const {
+        const app_protocols::MemberRole& role = status.role();
+        GossipPoolKey key;
+        key.isServerPool = m_observed.productOf(status).isInServerPool(status.name(), role);
+        if (role.isAgent) {
+            key.product = role.product;
+        }
+        if (role.isAgent && !key.isServerPool) {
+            key.site = role.site();
+        }
+        return key;
     }
 
     /// Returns the groups of the member views, from the gossip pool that has the most of them.
     /// Omits groups whose nodes all have a fault that separates them from their peers.
     NodeGroups findViewGroups() const {
-        std::map<std::tuple<std::string, bool, std::string>, NodeGroups> byPool;
+        std::map<GossipPoolKey, NodeGroups> byPool;
         for (const auto& responders : m_observed.partitions.groups()) {
             std::vector<std::string> names = m_snapshot.responderNames(responders);
             // The first node represents the group, so unidentified responders go last.
             std::stable_partition(names.begin(), names.end(), [this](const std::string& name) {
                 return findStatus(m_snapshot, name) != nullptr;
             });
-            const auto peer = std::ranges::find_if(names, [this](const std::string& name) {
-                return !isSwimscopeNode(m_snapshot, name) &&
-                       !m_evidence.factsOf(m_snapshot, name)
-                            .hasAny({Fact::MinorityKey, Fact::AddressContested,
-                                     Fact::AddressInvalid, Fact::RespondsElsewhere});
-            });
-            const MemberStatus* status =
-                peer == names.end() ? nullptr : findStatus(m_snapshot, *peer);
-            if (status) {
-                const app_protocols::MemberRole& role = status->role();
-                const bool isServerPool =
-                    m_observed.productOf(*status).isInServerPool(status->name(), role);
-                byPool[{role.isAgent ? role.product : "", isServerPool,
-                        role.isAgent && !isServerPool ? role.site() : ""}]
-                    .push_back(std::move(names));
+            if (const MemberStatus* representative = findRepresentative(names)) {
+                byPool[makePoolKey(*representative)].push_back(std::move(names));
             }
         }
         const auto most = std::ranges::max_element(
@@ -362,20 +433,22 @@ private:
         return most == byPool.end() ? NodeGroups() : most->second;
     }
 
-    /// Returns true if a group lists a node of another group in any state, or if Serf lists a
-    /// running node as failed.
-    bool haveCommonPast(const NodeGroups& groups) const {
-        const auto lists = [this](const std::string& observer, const std::string& name) {
+    /// Returns true if `observer` lists one of `names` in any state, or Serf lists one as failed.
+    bool hasRecordOfAny(const std::string& observer, const std::vector<std::string>& names) const {
+        return std::ranges::any_of(names, [&](const std::string& name) {
             const MemberStatus* status = findStatus(m_snapshot, name);
-            return (status && status->serfStatus() == SerfStatus::Failed) ||
-                   m_snapshot.view(*m_snapshot.findResponder(observer)).find(name);
-        };
+            if (status && status->serfStatus() == SerfStatus::Failed) {
+                return true;
+            }
+            return m_snapshot.view(*m_snapshot.findResponder(observer)).find(name) != nullptr;
+        });
+    }
+
+    /// Returns true if the largest group and another one have been part of the same cluster.
+    bool haveCommonPast(const NodeGroups& groups) const {
+        const std::vector<std::string>& largest = groups.front();
         return std::any_of(groups.begin() + 1, groups.end(), [&](const auto& group) {
-            const auto anyListed = [&](const auto& observers, const auto& names) {
-                return std::ranges::any_of(
-                    names, [&](const std::string& name) { return lists(observers.front(), name); });
-            };
-            return anyListed(groups.front(), group) || anyListed(group, groups.front());
+            return hasRecordOfAny(largest.front(), group) || hasRecordOfAny(group.front(), largest);
         });
     }
 
@@ -405,7 +478,7 @@ private:
     /// Returns true if links between the groups fail, or two groups list each other as failed. That
     /// evidence stays valid after the groups have reaped each other.
     bool hasNetworkFailed(const NodeGroups& groups) const {
-        if (!m_out.links.groups.empty() ||
+        if (!m_result.links.groups.empty() ||
             m_observed.previous.separation.partitionedAt > m_snapshot.now() - kSeparationEcho) {
             return true;
         }
@@ -431,14 +504,19 @@ private:
     /// Returns an address that no node advertises and at which every group has recently responded.
     std::optional<base::Endpoint> findCommonAddress(const NodeGroups& groups) const {
         for (const auto& entry : m_observed.store.names.periods()) {
-            const auto responds = [&](const std::vector<std::string>& group) {
-                return std::ranges::any_of(entry.second, [&](const AddressHistory::Period& period) {
-                    return period.otherAddress && std::ranges::count(group, period.name) > 0 &&
-                           m_snapshot.now() < period.last + kAddressEvidenceTime;
+            const auto& periods = entry.second;
+            if (periods.size() < groups.size() ||
+                std::ranges::any_of(periods, &AddressHistory::Period::isAdvertised)) {
+                continue;
+            }
+            const auto hasResponded = [&](const std::vector<std::string>& group) {
+                return std::ranges::any_of(periods, [&](const AddressHistory::Period& period) {
+                    const bool isRecent = m_snapshot.now() < period.last + kAddressEvidenceTime;
+                    return isRecent && period.otherAddress &&
+                           std::ranges::count(group, period.name) > 0;
                 });
             };
-            if (entry.second.size() >= groups.size() && std::ranges::all_of(groups, responds) &&
-                std::ranges::none_of(entry.second, &AddressHistory::Period::isAdvertised)) {
+            if (std::ranges::all_of(groups, hasResponded)) {
                 return entry.first;
             }
         }
@@ -497,36 +575,49 @@ private:
         return refined;
     }
 
-    void addViewFacts() {
+    /// Classifies the groups of the member views: as disjoint, as isolated nodes, or as cut off.
+    void addViewGroupFacts() {
+        const bool hasBaseline = m_snapshot.isOneShot() || m_snapshot.hasCompletedRound();
+        if (!hasBaseline || !m_observed.partitions.isPartitioned() ||
+            hasClusterFact(Fact::GroupsBridged)) {
+            return;
+        }
         NodeGroups groups = findViewGroups();
         if (groups.size() < 2 || mayResultFromOverload(groups)) {
             return;
         }
+        // The groups are sorted by size. Single nodes are outsiders only while they are a minority.
         const bool hasOnlyLoneOutsiders =
             groups[1].size() == 1 && groups.front().size() >= groups.size();
         if (areDisjoint(groups, hasOnlyLoneOutsiders)) {
             m_evidence.cluster.add(Fact::GroupsDisjoint);
-            m_out.commonAddress = findCommonAddress(groups);
-            m_evidence.cluster.add(Fact::GroupsShareAddress, m_out.commonAddress.has_value());
-            m_out.groups = std::move(groups);
-            return;
+            m_result.commonAddress = findCommonAddress(groups);
+            m_evidence.cluster.add(Fact::GroupsShareAddress, m_result.commonAddress.has_value());
+            m_result.groups = std::move(groups);
+        } else if (hasOnlyLoneOutsiders) {
+            addIsolatedNodeFacts(groups);
+        } else {
+            addPartitionFacts(groups);
         }
-        if (!hasOnlyLoneOutsiders) {
-            m_evidence.cluster.add(Fact::GroupsCutOff);
-            m_out.isSeparated = true;
-            // After the groups have reaped each other, their nodes may have no other symptom.
-            const std::string& name = groups.back().front();
-            if (!m_evidence.factsOf(m_snapshot, name).hasAny(kNoContactSymptoms)) {
-                m_evidence.symptoms.push_back(
-                    {Fact::Missing,
-                     name,
-                     {},
-                     phrase("{0} and some of its peers do not list each other as alive", name),
-                     m_snapshot.now()});
-            }
-            m_out.groups = refineViewGroups(groups);
-            return;
+    }
+
+    void addPartitionFacts(const NodeGroups& groups) {
+        m_evidence.cluster.add(Fact::GroupsCutOff);
+        m_result.isSeparated = true;
+        // After the groups have reaped each other, their nodes may have no other symptom.
+        const std::string& name = groups.back().front();
+        if (!m_evidence.factsOf(m_snapshot, name).hasAny(kNoContactSymptoms)) {
+            m_evidence.symptoms.push_back(
+                {Fact::Missing,
+                 name,
+                 {},
+                 phrase("{0} and some of its peers do not list each other as alive", name),
+                 m_snapshot.now()});
         }
+        m_result.groups = refineViewGroups(groups);
+    }
+
+    void addIsolatedNodeFacts(const NodeGroups& groups) {
         // After a partition, nodes rejoin one at a time.
         if (wasRecentlyPartitioned()) {
             return;
@@ -536,10 +627,13 @@ private:
             const MemberStatus* status = findStatus(m_snapshot, group->front());
             const std::optional<base::Instant> due =
                 status ? findIsolationTime(*status) : std::nullopt;
-            if (due && (m_snapshot.isOneShot() || m_snapshot.now() > *due)) {
+            if (!due) {
+                continue;
+            }
+            if (m_snapshot.isOneShot() || m_snapshot.now() > *due) {
                 node(group->front()).facts.add(Fact::CutOffFromPeers);
-                m_out.isSeparated = true;
-            } else if (due) {
+                m_result.isSeparated = true;
+            } else {
                 m_evidence.rechecks.add(*due);
             }
         }
@@ -567,8 +661,10 @@ private:
             if (peer->status.verdict() != Verdict::Alive || peer->status.isSwimscopeNode()) {
                 continue;
             }
-            if (history.currentAbsence && peer->facts.has(Fact::NoRoute) &&
-                m_snapshot.now() < history.currentAbsence->from + kJointFailureWindow) {
+            const bool hasJustFallenSilent =
+                history.currentAbsence && peer->facts.has(Fact::NoRoute) &&
+                m_snapshot.now() < history.currentAbsence->from + kJointFailureWindow;
+            if (hasJustFallenSilent) {
                 absences.push_back({history.currentAbsence->from, base::Instant::max()});
             } else if (!history.absences.empty() && !history.absences.back().refused) {
                 absences.push_back(history.absences.back());
@@ -591,34 +687,49 @@ private:
         return hasFailed && !isAbsenceExpected;
     }
 
+    /// Returns true if the node's silence began together with `other`, and its last failed poll is
+    /// not much later than the end of `other`. Nodes that share an outage are marked down, and
+    /// return, one after another.
+    static bool sharesOutage(const Reachability& reach, const Absence& other) {
+        if (std::chrono::abs(other.from - reach.unresponsiveSince()) > kOutageRecoveryTime) {
+            return false;
+        }
+        return !reach.failure() || reach.failure()->lastAt - kOutageRecoveryTime <= other.until;
+    }
+
+    /// Returns true if the host of a node that is marked down does not respond. Without any
+    /// contact, only the verdict Dead shows that.
+    static bool isHostSilent(const NodeEvidence& entry) {
+        if (!entry.reach) {
+            return entry.status.verdict() == Verdict::Dead;
+        }
+        return entry.reach->isUnresponsive() && !entry.reach->isHostReachable();
+    }
+
     void addFailedNodeFacts() {
         const std::vector<Absence> unmarked = listUnmarkedAbsences();
         std::multimap<base::Instant, NodeEvidence*> silent;
-        for (auto& [member, failed] : m_evidence.nodes) {
-            const Verdict verdict = failed.status.verdict();
-            if (needsAddressLookup(failed)) {
+        for (auto& [member, entry] : m_evidence.nodes) {
+            if (needsAddressLookup(entry)) {
                 m_evidence.probeRequests.push_back(
-                    {Probe::AddressLookup, std::string(failed.name()), {}});
+                    {Probe::AddressLookup, std::string(entry.name()), {}});
             }
-            if ((verdict != Verdict::Dead && verdict != Verdict::Suspect) ||
-                failed.status.isSwimscopeNode()) {
+            const Verdict verdict = entry.status.verdict();
+            const bool isMarkedDown = verdict == Verdict::Dead || verdict == Verdict::Suspect;
+            if (!isMarkedDown || entry.status.isSwimscopeNode()) {
                 continue;
             }
-            const Reachability* reach = failed.reach;
-            failed.facts.add(Fact::AddressUnknown, failed.status.isDeadWithoutAddress() && !reach);
-            const bool isSilent = reach ? reach->isUnresponsive() && !reach->isHostReachable()
-                                        : verdict == Verdict::Dead;
-            if (isSilent) {
-                silent.emplace(failed.status.verdictSince(), &failed);
-                // Nodes that share an outage are marked down, and return, one after another.
-                const auto isShared = [reach](const Absence& other) {
-                    return std::chrono::abs(other.from - reach->unresponsiveSince()) <=
-                               kOutageRecoveryTime &&
-                           (!reach->failure() ||
-                            reach->failure()->lastAt - kOutageRecoveryTime <= other.until);
-                };
-                failed.facts.add(Fact::FailedTogether,
-                                 reach && std::ranges::any_of(unmarked, isShared));
+            entry.facts.add(Fact::AddressUnknown,
+                            entry.status.isDeadWithoutAddress() && !entry.reach);
+            if (!isHostSilent(entry)) {
+                continue;
+            }
+            silent.emplace(entry.status.verdictSince(), &entry);
+            for (const Absence& other : unmarked) {
+                if (entry.reach && sharesOutage(*entry.reach, other)) {
+                    entry.facts.add(Fact::FailedTogether);
+                    break;
+                }
             }
         }
         addJointFailureFacts(silent);
@@ -630,13 +741,14 @@ private:
             return;
         }
         for (auto next = std::next(silent.begin()); next != silent.end(); ++next) {
-            const auto& [since, failed] = *std::prev(next);
+            const auto& [earlierSince, earlier] = *std::prev(next);
+            const auto& [laterSince, later] = *next;
             // A node that restarted under new names is one failure, not several.
-            const bool isSameHost = !failed->status.isDeadWithoutAddress() &&
-                                    failed->status.address() == next->second->status.address();
-            if (next->first <= since + kJointFailureWindow && !isSameHost) {
-                failed->facts.add(Fact::FailedTogether);
-                next->second->facts.add(Fact::FailedTogether);
+            const bool isSameHost = !earlier->status.isDeadWithoutAddress() &&
+                                    earlier->status.address() == later->status.address();
+            if (laterSince <= earlierSince + kJointFailureWindow && !isSameHost) {
+                earlier->facts.add(Fact::FailedTogether);
+                later->facts.add(Fact::FailedTogether);
             }
         }
     }
@@ -644,7 +756,7 @@ private:
     const Observations& m_observed;
     const ClusterSnapshot& m_snapshot;
     Evidence& m_evidence;
-    ConnectivityEvidence& m_out;
+    ConnectivityEvidence& m_result;
 };
 
 }  // namespace
