@@ -47,14 +47,21 @@ Finding withoutRemovalAdvice(Finding finding) {
     return finding;
 }
 
-Phrase describeOutdatedEvidence() {
-    return phrase("Not current: this evidence is from before the connection was lost");
-}
-
 void markEvidenceOutdated(Finding& finding) {
     std::vector<Phrase>& lines = finding.evidence;
-    lines.insert(lines.begin(), describeOutdatedEvidence());
+    lines.insert(lines.begin(),
+                 phrase("Not current: this evidence is from before the connection was lost"));
     lines.resize(std::min(lines.size(), kMaxEvidenceLines));
+    finding.isEvidenceOutdated = true;
+}
+
+/// Reverts markEvidenceOutdated() for a stored finding, which is untrusted and may have no
+/// evidence.
+void unmarkEvidenceOutdated(Finding& finding) {
+    if (finding.isEvidenceOutdated && !finding.evidence.empty()) {
+        finding.evidence.erase(finding.evidence.begin());
+    }
+    finding.isEvidenceOutdated = false;
 }
 
 /// A service can recover without its failed nodes, so an outage does not report on them.
@@ -465,9 +472,7 @@ void FindingTracker::restore(Finding finding, base::Instant observedUntil) {
     finding.state = FindingState::Active;
     finding.until.reset();
     finding.explainedBy.clear();
-    std::erase_if(finding.evidence, [](const Phrase& line) {
-        return line.english() == describeOutdatedEvidence().english();
-    });
+    unmarkEvidenceOutdated(finding);
     OpenFinding& open = m_open[key];
     open.finding = finding;
     open.descriptions.addSample(finding.since, finding);

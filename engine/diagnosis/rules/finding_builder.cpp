@@ -135,6 +135,11 @@ FindingBuilder& FindingBuilder::markRemovalAdvised() {
     return *this;
 }
 
+FindingBuilder& FindingBuilder::markReportedByApi() {
+    m_match.finding.isReportedByApi = true;
+    return *this;
+}
+
 FindingBuilder& FindingBuilder::markTentative() {
     m_match.isTentative = true;
     return *this;

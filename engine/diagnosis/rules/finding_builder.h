@@ -52,6 +52,8 @@ public:
     /// Marks the finding as one that advises removing a node. Use this only if the node is proven
     /// to be gone.
     FindingBuilder& markRemovalAdvised();
+    /// See Finding::isReportedByApi.
+    FindingBuilder& markReportedByApi();
     /// See Match::isTentative.
     FindingBuilder& markTentative();
     Match build();

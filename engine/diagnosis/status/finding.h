@@ -109,6 +109,12 @@ struct Finding {
     /// For a resolved symptom, the ID of the finding that explained it while it was active.
     /// Otherwise empty, as in a recording of version 0.5.0.
     std::string explainedBy = {};
+    /// True if the product's HTTP API has reported the condition, so that gossip cannot show its
+    /// end.
+    bool isReportedByApi = false;
+    /// True if the evidence is from before a loss of the connection. Its first line then states
+    /// that.
+    bool isEvidenceOutdated = false;
 
     /// Returns the stable name of the code, also if this version lacks it.
     const char* code() const {

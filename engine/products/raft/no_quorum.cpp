@@ -23,17 +23,13 @@ std::vector<std::string> listSilentServers(const Site& site) {
     return site.failed;
 }
 
-Phrase describeMissingLeader(const Site& site) {
-    return phrase("No quorum in {0}: {1} reports no leader", site.name, site.traits().name);
-}
-
 Phrase describeQuorumLoss(const Site& site) {
     const std::string_view product = site.traits().name;
     if (site.hasNeverElected) {
         return phrase("No quorum in {0}: {1} has never elected a leader", site.name, product);
     }
     if (site.api) {
-        return describeMissingLeader(site);
+        return phrase("No quorum in {0}: {1} reports no leader", site.name, product);
     }
     if (2 * site.responding.size() > site.size()) {
         return phrase("No quorum in {0}: no group has a majority of the servers", site.name);
@@ -147,6 +143,7 @@ void addRaftEvidence(const RaftReport& api, FindingBuilder& finding) {
 
 void reportUnconfirmedOutage(const Site& site, FindingBuilder& finding) {
     finding.severity(Severity::Warning)
+        .markReportedByApi()
         .affected(site.responding)
         .since(site.outageSince)
         .text(phrase("Quorum not confirmed in {0}: the HTTP API reports no leader", site.name))
@@ -183,6 +180,9 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
         if (site.api) {
             addRaftEvidence(*site.api, finding);
         }
+        if (site.api && !site.hasNeverElected) {
+            finding.markReportedByApi();
+        }
         finding.evidence(site.describeServers());
         if (site.hasNeverElected) {
             finding.markStartUnobserved();
@@ -199,9 +199,7 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
 /// Gossip cannot show the end of an outage that the HTTP API has reported.
 Retest checkQuorumRetest(const RuleContext& context, const Finding& finding) {
     for (const Site& site : SiteTracker::listSites(context)) {
-        const bool isFromApi = finding.severity == Severity::Warning ||
-                               finding.text.english() == describeMissingLeader(site).english();
-        if (site.key == finding.subject && isFromApi && !site.api) {
+        if (site.key == finding.subject && finding.isReportedByApi && !site.api) {
             return context.store.raft.querying.isEnabled ? Retest::Pending : Retest::Off;
         }
     }

@@ -270,6 +270,19 @@ static void map(Mapper& mapper, pb::NodeTrait& pb, diagnosis::NodeTrait& value) 
     PB_FIELD(node_count, nodeCount);
 }
 
+/// Derives the flags that a finding of release 0.7.0 or earlier has only in its texts. The
+/// templates are those of the stored findings, so they must not follow a change of the wording.
+static void importFlagsFromTexts(diagnosis::Finding& finding) {
+    const std::string_view title = finding.text.key();
+    finding.isReportedByApi =
+        title == "No quorum in {0}: {1} reports no leader" ||
+        title == "Quorum not confirmed in {0}: the HTTP API reports no leader";
+    constexpr std::string_view kOutdated =
+        "Not current: this evidence is from before the connection was lost";
+    finding.isEvidenceOutdated =
+        !finding.evidence.empty() && finding.evidence.front().key() == kOutdated;
+}
+
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     if (value.unknownCode.empty()) {
         PB_FIELD(cause, cause);
@@ -300,6 +313,12 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(end_margin, endMargin);
     PB_FIELD(explained_by, explainedBy);
     PB_FIELD(is_acknowledged, isAcknowledged);
+    if (mapper.isEncoding() || pb.has_is_reported_by_api()) {
+        PB_FIELD(is_reported_by_api, isReportedByApi);
+        PB_FIELD(is_evidence_outdated, isEvidenceOutdated);
+    } else {
+        importFlagsFromTexts(value);
+    }
     mapper.require(value.endMargin >= base::Duration());
 }
 

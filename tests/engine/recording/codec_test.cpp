@@ -560,6 +560,38 @@ TEST(TextCodec, KeepsAFindingWithAnUnknownCode) {
     EXPECT_FALSE(decodeFinding(bytes)) << "a code cannot contain a control character";
 }
 
+TEST(TextCodec, DerivesFlagsFromTextsOnlyInAnOlderFinding) {
+    const std::string site = "dc1";
+    const std::pair<base::Phrase, bool> cases[] = {
+        {base::phrase("No quorum in {0}: {1} reports no leader", site, site), true},
+        {base::phrase("Quorum not confirmed in {0}: the HTTP API reports no leader", site), true},
+        {base::phrase("No quorum in {0}: {1} has never elected a leader", site, site), false}};
+    for (const auto& [title, hasFlags] : cases) {
+        diagnosis::Finding finding;
+        finding.text = title;
+        if (hasFlags) {
+            finding.evidence = {
+                base::phrase("Not current: this evidence is from before the connection was lost")};
+        }
+        base::Bytes bytes = encodeFinding(finding);
+        const auto current = decodeFinding(bytes);
+        ASSERT_TRUE(current);
+        EXPECT_EQ(*current, finding);
+
+        // Release 0.7.0 lacks the fields 33 and 34. With unknown numbers, the reader skips them.
+        for (const std::string_view tag : {"\x88\x02", "\x90\x02"}) {
+            const std::size_t position = base::asText(bytes).rfind(tag);
+            ASSERT_NE(position, std::string_view::npos);
+            bytes[position + 1] = 0x7f;
+        }
+        const auto older = decodeFinding(bytes);
+        ASSERT_TRUE(older);
+        finding.isReportedByApi = hasFlags;
+        finding.isEvidenceOutdated = hasFlags;
+        EXPECT_EQ(*older, finding) << title.english();
+    }
+}
+
 TEST(TextCodec, FlattensAPhraseThatIsNestedTooDeeply) {
     const base::Phrase list = base::formatList(std::vector<std::string>(100, "node"), 100);
     const auto decoded = decodePhrase(encodePhrase(list));

@@ -136,6 +136,7 @@ TEST_P(Account, OutageOfThisHostLeavesOtherFindingsAlone) {
     for (const Finding& finding : status().findings) {
         EXPECT_EQ(finding.evidence.at(0).english().starts_with("Not current"),
                   finding.cause != CauseCode::ConnectionLost);
+        EXPECT_EQ(finding.isEvidenceOutdated, finding.cause != CauseCode::ConnectionLost);
     }
     host().setCutOff(false);
     run(40s);

@@ -562,6 +562,26 @@ TEST(ServerRules, OutageIsNoLongerCheckedAfterARestartWithoutTheApi) {
     EXPECT_TRUE(after.resolvedFindings().at(0).isNoLongerChecked());
 }
 
+TEST(ServerRules, RestoredOutageDoesNotDependOnItsWording) {
+    test::AnalyzerFixture before;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", ""), makeRaftAnswer("s2", "")};
+    pollConsul(before, {pool});
+    HistoryRestored history = before.saveHistory();
+    Finding& saved = history.findings.at(0).finding;
+    const std::vector<base::Phrase> evidence = saved.evidence;
+    saved.text = base::verbatim("Another title");
+    saved.evidence.insert(saved.evidence.begin(), base::verbatim("Another note"));
+    saved.isEvidenceOutdated = true;
+
+    test::AnalyzerFixture after;
+    pollConsul(after.feed(history), {makeConsulServers(3)});
+    const Finding ended = after.resolvedFindings().at(0);
+    EXPECT_TRUE(ended.isNoLongerChecked());
+    EXPECT_EQ(ended.evidence, evidence);
+    EXPECT_FALSE(ended.isEvidenceOutdated);
+}
+
 TEST(ServerRules, ReportsALiveServerThatStaysOutsideRaft) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
