@@ -277,6 +277,17 @@ def collectors_only_add(tree):
                 yield Violation(source.path, line, "change evidence only in reconcileEvidence()")
 
 
+def no_findings_by_text(tree):
+    """The diagnosis never compares or searches the English of a phrase."""
+    english = r"\b(?:english|englishTemplate)\(\)"
+    decision = re.compile(rf"{english}\s*(?:[=!]=|\.(?:find|contains|starts_with|ends_with)\b)"
+                          rf"|[=!]=\s*[\w.>()-]*{english}")
+    for source in tree.engine():
+        if source.layer in ("diagnosis", "products"):
+            for line, _ in source.matches(decision, source.code):
+                yield Violation(source.path, line, "decide by a field, not by the text")
+
+
 def full_include_paths(tree):
     """A project header is included by its path from the root, which shows its layer."""
     generated = re.compile(r"(\.moc|\.pb\.h)$|(^|/)(ui_|moc_|qrc_)")
@@ -628,7 +639,7 @@ def _walked_names(source):
 
 
 RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the_feed,
-         no_causes_in_tracker, collectors_only_add,
+         no_causes_in_tracker, collectors_only_add, no_findings_by_text,
          full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
