@@ -194,6 +194,7 @@ private:
                               base::counted(m_random.nextBelow(3), "{0} node", "{0} nodes"));
     }
     void fill(base::LocalizedText& text) { text = make<base::Phrase>(); }
+    void fill(base::ErrorText& text) { text = base::ErrorText(make<base::LocalizedText>()); }
     void fill(wire::IdentityRef& identity) {
         identity = wire::Identity::create(make<std::string>(), make<base::Endpoint>(),
                                           make<base::Bytes>(), make<base::Bytes>());
@@ -258,7 +259,7 @@ std::string dumpFields(const T& value) {
     } else if constexpr (std::is_arithmetic_v<T>) {
         return std::to_string(value);
     } else if constexpr (std::is_convertible_v<T, std::string_view> &&
-                         !std::is_same_v<T, base::LocalizedText>) {
+                         !std::is_base_of_v<base::LocalizedText, T>) {
         return base::printable(value);
     } else if constexpr (kIsInstanceOf<T, std::chrono::duration>) {
         return std::to_string(value.count());
@@ -272,7 +273,7 @@ std::string dumpFields(const T& value) {
         return value.empty() ? ""
                              : dumpFields(std::tuple(value.key(), value.singular(), value.count(),
                                                      value.arguments()));
-    } else if constexpr (std::is_same_v<T, base::LocalizedText>) {
+    } else if constexpr (std::is_base_of_v<base::LocalizedText, T>) {
         return dumpFields(value.phrase());
     } else if constexpr (std::is_same_v<T, wire::IdentityRef>) {
         return dumpFields(std::tuple(value->name(), value->address(), base::toHex(value->ipBytes()),
