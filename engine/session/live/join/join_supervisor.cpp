@@ -743,8 +743,8 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
     if (matches && m_detectedApp.empty()) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
-    const bool isIdleMember =
-        isInPhase<Member>() && hasPeers() && !isExcluded() && !m_task.isPending();
+    const bool isMember = isInPhase<Member>() && hasPeers() && !isExcluded();
+    const bool isIdleMember = isMember && !m_task.isPending();
     const bool isSeed = m_monitor.poller().isAddressOf(listSeeds(), view->address);
     if (isIdleMember && isSeed && m_node->filter().isApplicationElsewhere(*view)) {
         m_task = runSeedRecheck();
