@@ -13,7 +13,8 @@
 
 namespace swimscope::test {
 
-/// In-memory network that creates swim nodes and assigns their addresses.
+/// In-memory network that creates swim nodes and assigns their addresses. Each node has
+/// another port, so that a message with the wrong node's port is lost.
 class VirtualNetwork : public io::MemoryNetwork {
 public:
     VirtualNetwork() : MemoryNetwork(99) {}
@@ -29,7 +30,7 @@ public:
         host->address = config.address.value_or(
             base::Endpoint{base::IpAddress::v4(10, 0, static_cast<std::uint8_t>(number / 250),
                                                static_cast<std::uint8_t>(number % 250 + 1)),
-                           7946});
+                           static_cast<std::uint16_t>(7946 + number)});
         options.advertise = host->address;
         options.bindPort = host->address.port;
         options.nonceSource = wire::NonceSource::Seeded;

@@ -204,6 +204,14 @@ TEST(Probing, TcpAckLowersHealthScore) {
     EXPECT_EQ(pair.a().node->counters().health, 0u);
 }
 
+TEST(Probing, DirectAckLowersHealthScore) {
+    TestCluster pair(2);
+    pair.network.inject(pair.a(), kExternalAddress, wire::encoded(wire::Suspect{1, "a", "b"}));
+    ASSERT_EQ(pair.a().node->counters().health, 1u);
+    pair.network.run(5s);
+    EXPECT_EQ(pair.a().node->counters().health, 0u);
+}
+
 TEST(Probing, ReturnsToIntervalAfterSlowProbe) {
     TestCluster pair(2);
     blockUdpAndRaiseHealthScore(pair);

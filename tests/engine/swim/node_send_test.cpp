@@ -22,6 +22,21 @@ TEST(Gossip, BroadcastRespectsRetransmitLimit) {
     EXPECT_LE(receivers, 2u);
 }
 
+TEST(Gossip, SuspectPeerIsARecipientOfABroadcast) {
+    HostConfig config;
+    config.options.suspicionMult = 100;
+    TestCluster pair(2, config);
+    pair.network.freeze(pair.b());
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().stateOf("b") == State::Suspect; }));
+    const CommandId id =
+        pair.network.submit(pair.a(), Broadcast{base::toBytes(std::string_view("news"))});
+    const std::optional<CommandResult> result = pair.await(pair.a(), id);
+    ASSERT_EQ(pair.a().stateOf("b"), State::Suspect);
+    ASSERT_TRUE(result.value().coverage);
+    EXPECT_EQ(result->coverage->peers, 1u);
+    EXPECT_EQ(result->coverage->sentTo, 1u);
+}
+
 TEST(Gossip, CompressionIsOptional) {
     const auto sizeOf = [](bool compression) {
         HostConfig config;

@@ -135,5 +135,16 @@ TEST_F(ProtocolMismatchTest, NodeWithALabel) {
               std::string::npos);
 }
 
+TEST_F(ProtocolMismatchTest, SeedWithALabelIsNotAlsoUnreachable) {
+    const base::Endpoint seed = *base::Endpoint::parse("10.7.7.7:8946");
+    for (int round = 0; round < 6; ++round) {
+        m_scenario.wait(5s).feed(
+            poller::FetchFailed{seed, {}, base::verbatim("closed"), FetchError::Closed});
+        m_scenario.pollRound(m_all);
+        runChecks({}, test::makeSecurity({}, "eu"));
+    }
+    expectOnlyFinding(CauseCode::Label, {seed.toString()});
+}
+
 }  // namespace
 }  // namespace swimscope::diagnosis
