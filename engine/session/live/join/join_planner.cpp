@@ -455,8 +455,15 @@ DetectedRisks detectAllRisks(const SessionConfig& config, const JoinFacts& facts
         const JoinFacts other{
             .view = view, .address = facts.address, .hasSeenBroadcast = facts.hasSeenBroadcast};
         for (events::JoinRisk& risk : detectRisks(config, other, setup)) {
-            if (std::ranges::count(risks, risk.text, &events::JoinRisk::text) == 0) {
+            const auto isSame = [&risk](const events::JoinRisk& listed) {
+                return listed.kind == risk.kind && listed.fields == risk.fields &&
+                       listed.text == risk.text;
+            };
+            if (const auto same = std::ranges::find_if(risks, isSame); same == risks.end()) {
                 risks.push_back(std::move(risk));
+            } else if (risk.needsConsent) {
+                // The first cluster may be exempt from this risk, which does not exempt the others.
+                same->needsConsent = true;
             }
         }
     }

@@ -176,10 +176,8 @@ struct PlannedPeer {
     std::string name = "n1";
 };
 
-/// Plans a join at 10.0.0.9 of a plain memberlist cluster. `peers` must be sorted by name.
-events::JoinPlan planFor(
-    const std::vector<PlannedPeer>& peers, const SessionConfig& config = {},
-    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty) {
+/// `peers` must be sorted by name.
+poller::MemberViewRef makePlannedView(const std::vector<PlannedPeer>& peers) {
     auto view = std::make_shared<poller::MemberView>();
     for (const PlannedPeer& peer : peers) {
         view->rows.edit().push_back(
@@ -187,6 +185,14 @@ events::JoinPlan planFor(
                                     base::asBytes(peer.meta), {}),
              1, wire::NodeState::Alive});
     }
+    return view;
+}
+
+/// Plans a join at 10.0.0.9 of a plain memberlist cluster.
+events::JoinPlan planFor(
+    const std::vector<PlannedPeer>& peers, const SessionConfig& config = {},
+    app_protocols::PayloadFormat ackFormat = app_protocols::PayloadFormat::Empty) {
+    const poller::MemberViewRef view = makePlannedView(peers);
     const base::Endpoint address = *base::Endpoint::parse("10.0.0.9:1");
     return planJoin(config, {.view = view, .ackFormat = ackFormat, .address = address}).plan;
 }
@@ -195,6 +201,14 @@ bool listsRisk(const events::JoinPlan& plan, std::string_view text) {
     return std::ranges::any_of(plan.risks, [text](const events::JoinRisk& risk) {
         return risk.text.english().find(text) != std::string::npos;
     });
+}
+
+TEST(JoinPlan, ExemptLoopbackNodeDoesNotExemptAnotherClusterOfAMerge) {
+    const poller::MemberViewRef local = makePlannedView({{"127.0.0.1:1"}});
+    const poller::MemberViewRef remote = makePlannedView({{"10.0.0.1:2", "", "n2"}});
+    EXPECT_FALSE(planJoin({}, {.view = local}).plan.needsConsent());
+    EXPECT_TRUE(planJoin({}, {.view = local, .otherViews = {remote}}).plan.needsConsent());
+    EXPECT_TRUE(planJoin({}, {.view = remote, .otherViews = {local}}).plan.needsConsent());
 }
 
 TEST(JoinPlan, ExemptsOnlyASingleLoopbackNodeWithoutPayloads) {
