@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/check.h"
 #include "engine/diagnosis/status/cluster_status.h"
 #include "engine/poller/doctor/version_ranges.h"
 #include "engine/products/products.h"
@@ -84,6 +85,17 @@ const JoinSupervisor::Result* JoinSupervisor::result() const {
     return ended ? &ended->result : nullptr;
 }
 
+bool JoinSupervisor::checkInvariants() const {
+    if (m_node) {
+        if (isInPhase<AwaitingConsent>() || !m_silence) {
+            return false;
+        }
+    } else if (isInPhase<Member>() || m_silence || m_trial) {
+        return false;
+    }
+    return !(isLeaving() && m_refused);
+}
+
 bool JoinSupervisor::isLeaving() const {
     return isInPhase<Leaving>() || std::get_if<Left>(result()) != nullptr;
 }
@@ -163,18 +175,17 @@ io::Task<> JoinSupervisor::runAttempt() {
             continue;
         }
         const std::optional<PlannedJoin> planned = co_await obtainPlan(selector);
-        if (hasPeers()) {
-            // A peer has contacted the node of an earlier dial.
-            co_return;
+        // A peer may have contacted the node of an earlier dial, which then needs no other.
+        if (!hasPeers()) {
+            if (!planned) {
+                continue;
+            }
+            if (!provideNode(*planned, *m_formerMembers)) {
+                co_return;
+            }
+            const std::vector targets = listDialTargets(selector);
+            co_await dialAndReport(targets);
         }
-        if (!planned) {
-            continue;
-        }
-        if (!provideNode(*planned, *m_formerMembers)) {
-            co_return;
-        }
-        const std::vector targets = listDialTargets(selector);
-        co_await dialAndReport(targets);
         if (hasPeers()) {
             if (m_monitor.poller().isAddressOf(m_request.seeds, selector.best()->address)) {
                 m_settings.addJoinSeeds(m_request.seeds);
@@ -210,7 +221,11 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (!planned) {
         co_return std::nullopt;
     }
-    if (planned->plan.needsConsent() && !hasPeers()) {
+    if (planned->plan.needsConsent() && hasPeers()) {
+        m_refused = {planned->plan, JoinCommand{listDialTargets(selector), allowsMerge()}};
+        co_return std::nullopt;
+    }
+    if (planned->plan.needsConsent()) {
         // acceptPlan() repeats the attempt, because the cluster can change until then.
         awaitConsent(planned->plan);
         reportState();
@@ -832,6 +847,7 @@ void JoinSupervisor::handleResume(base::Instant now) {
 
 void JoinSupervisor::tick(base::Instant now) {
     m_inbox.setTime(now);
+    base::check(checkInvariants());
     if (m_node) {
         m_node->tick(now);
     }

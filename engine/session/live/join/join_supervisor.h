@@ -38,8 +38,12 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 ///     Ended           -> Connecting       restart()
 ///
 /// An *attempt* repeats its steps until the node is a member; see runAttempt(). A join() command
-/// takes the same steps once, also in the phase Member; see joinThrough(). If the command lacks
-/// consent, it fails without changing the phase.
+/// takes the same steps once, also in the phase Member; see joinThrough().
+///
+/// Only an attempt without peers waits in AwaitingConsent. A command that lacks consent fails, and
+/// a member that lacks consent for another dial stays as it is. Both leave a *refused command* in
+/// any phase before Leaving. pendingPlan() prefers its plan, acceptPlan() repeats it, and the next
+/// command, restart or successful dial discards it.
 ///
 /// The node's name, address and protocol never change. A *disturbance* destroys the node without a
 /// leave and starts the next attempt, which waits for the cluster:
@@ -132,6 +136,10 @@ public:
     bool hasCluster() const;
     /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
     bool isUdpBlocked() const;
+
+    /// Returns false if the node does not match the table of phases, if a node's helpers outlive
+    /// it, or if a refused command remains after leave(). Checked in each tick().
+    bool checkInvariants() const;
 
 private:
     struct Connecting {};
@@ -226,6 +234,7 @@ private:
     /// be created.
     bool provideNode(const PlannedJoin& planned, const KnownNodes& members);
     bool startNode(const NodeSetup& setup);
+    /// Destroys the node without a leave. Member and AwaitingConsent become Connecting.
     void stopNode();
     void handleView(const poller::MemberViewRef& view);
     /// Dials `targets` again with a node that accepts any peer, unless its plan for the cluster of
