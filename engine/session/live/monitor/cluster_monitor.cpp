@@ -104,7 +104,7 @@ void ClusterMonitor::tick(base::Instant now) {
     }
     m_outbox.setProduct(m_analyzer.product());
     m_polls.tick(now, status());
-    detectMissingAcks();
+    m_guard.detectMissingAcks(describeSituation());
     updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
@@ -137,9 +137,8 @@ void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
     const AccessMode before = m_config.settings.mode;
     m_settings.setMode(mode);
     updateUdpProbing(now);
-    if (mode == AccessMode::Observe && m_lastView) {
-        m_probes.startSampling();
-    } else if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
+    startSamplingIfObserving();
+    if (mode != AccessMode::Observe && before != AccessMode::ObserveTcp) {
         // Only Observe mode pings nodes. StopPolling ends all poller activity, so restart the poll
         // rounds afterward.
         submitInternal(poller::StopPolling{});
@@ -156,7 +155,7 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
         m_poller.transport().flush();
     }
     if (command.alwaysPing) {
-        m_hasMissedAcks = false;
+        m_guard.clearMissingAcks();
         updateUdpProbing(now);
     }
     const bool wasPaused = m_polls.isPaused();
@@ -167,9 +166,8 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
     } else if (command.interval || wasPaused) {
         m_polls.restart();
     }
-    const bool hasResumed = wasPaused && !m_polls.isPaused();
-    if (hasResumed && settings.mode == AccessMode::Observe && m_lastView) {
-        m_probes.startSampling();
+    if (wasPaused) {
+        startSamplingIfObserving();
     }
     const events::PollingState state{m_polls.isPaused(), settings.pollInterval, settings.rateLimit};
     m_outbox.report(state);
@@ -180,6 +178,7 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
     auto* sample = std::get_if<poller::SampleGossip>(&command);
     // A new rate does not restart stopped pings. The checks of a join need their pings.
     if (sample && m_probes.arePingsStopped() && m_config.settings.mode != AccessMode::Join) {
+        // A negative rate stops the pings.
         sample->perSecond = -1;
     }
     m_probes.handleCommand(id, command);
@@ -252,7 +251,7 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
     const bool hasUserMessage = m_poller.poller().takeUserMessageCount() > 0;
     if (!hasLocalNode()) {
         if (hasUserMessage) {
-            handleTakenBroadcast(now);
+            handlePiggybackedMessage(now);
         }
         output.gossip.clear();
     }
@@ -438,9 +437,8 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
     }
     const poller::DecodedStateRef state = products::all().detectState(*view);
     m_isSerf = products::all().findProduct(state).traits().usesSerfProtocol();
-    const bool isPolling = m_config.settings.autoStart && !m_polls.isPaused();
-    if (isPolling && m_config.settings.mode == AccessMode::Observe) {
-        m_probes.startSampling();
+    if (m_config.settings.autoStart) {
+        startSamplingIfObserving();
     }
 }
 
@@ -511,74 +509,34 @@ bool ClusterMonitor::isUnknownProgram() const {
            &m_analyzer.product() == &products::all().plain();
 }
 
-bool ClusterMonitor::isObserving() const {
-    if (m_config.settings.mode == AccessMode::Join) {
-        return !hasLocalNode() &&
-               m_outbox.connection().kind == events::ConnectionState::Kind::Refused;
-    }
-    return m_config.settings.mode == AccessMode::Observe;
+BroadcastGuard::Situation ClusterMonitor::describeSituation() const {
+    return {.isUnknownProgram = isUnknownProgram(), .hasLocalNode = hasLocalNode()};
 }
 
-void ClusterMonitor::handleTakenBroadcast(base::Instant now) {
+void ClusterMonitor::handlePiggybackedMessage(base::Instant now) {
     const bool isTcpOnly = m_config.settings.mode == AccessMode::ObserveTcp;
-    if (m_hasTakenBroadcast || isTcpOnly || !m_polls.isRunning()) {
+    if (hasSeenBroadcast() || isTcpOnly || !m_polls.isRunning()) {
         return;
     }
     if (isUnknownProgram() && !listsOnlySwimscopeNodes(*m_lastView)) {
-        m_hasTakenBroadcast = true;
+        m_guard.handleBroadcast();
         updateUdpProbing(now);
     }
 }
 
-void ClusterMonitor::detectMissingAcks() {
-    if (hasLocalNode()) {
-        m_hasMissedAcks = false;
-    }
-    if (m_hasMissedAcks || !isObserving() || !sparesBroadcasts()) {
-        return;
-    }
-    // The diagnosis of one node needs a ping series.
-    const bool isDecided = std::ranges::count(status().findings, diagnosis::CauseCode::UdpBlocked,
-                                              &diagnosis::Finding::cause) > 0;
-    const bool haveAllFailed =
-        m_analyzer.isUdpUnavailable() && (m_probes.liveCount() > 1 || isDecided);
-    const bool hasOneFailed = isDecided && m_analyzer.hasNodeThatAcksOnlyPeers();
-    const bool hasJoinCheckFailed =
-        !m_probes.hasReceivedAck() &&
-        m_outbox.connection().plan->hasRisk(events::JoinRisk::Kind::InboundUdp);
-    m_hasMissedAcks = haveAllFailed || hasOneFailed || hasJoinCheckFailed;
-}
-
-bool ClusterMonitor::sparesBroadcasts() const {
-    // The known products relay their broadcasts, and one may be detected only later.
-    return isUnknownProgram() && !m_config.settings.alwaysPing;
-}
-
 bool ClusterMonitor::canDiagnoseOverUdp() const {
-    // A ping series to each of several silent nodes would only repeat the loss.
-    const bool awaitsFirstAck = !m_probes.hasReceivedAck() && m_probes.liveCount() > 1;
-    const bool isWaiting = awaitsFirstAck && sparesBroadcasts() && isObserving();
-    return m_probes.canSendUdpProbes() && !isWaiting;
+    return m_probes.canSendUdpProbes() && !m_guard.awaitsFirstAck(describeSituation());
 }
 
-StoppedProbes ClusterMonitor::selectStoppedProbes() const {
-    if (!sparesBroadcasts()) {
-        return StoppedProbes::None;
+void ClusterMonitor::startSamplingIfObserving() {
+    if (m_config.settings.mode == AccessMode::Observe && m_lastView && !m_polls.isPaused()) {
+        m_probes.startSampling();
     }
-    // A join resumes the pings only once its node runs, and a rejoin does not stop them.
-    const bool isJoining = m_config.settings.mode == AccessMode::Join && !isObserving();
-    if (isJoining && (hasLocalNode() || !m_probes.arePingsStopped())) {
-        return StoppedProbes::None;
-    }
-    if (m_hasMissedAcks) {
-        return StoppedProbes::All;
-    }
-    return m_hasTakenBroadcast ? StoppedProbes::Routine : StoppedProbes::None;
 }
 
 void ClusterMonitor::updateUdpProbing(base::Instant now) {
     const LiveSettings& settings = m_config.settings;
-    const StoppedProbes stopped = selectStoppedProbes();
+    const StoppedProbes stopped = m_guard.selectStoppedProbes(describeSituation());
     const bool canProbe = settings.autoStart && settings.mode != AccessMode::ObserveTcp &&
                           stopped != StoppedProbes::All;
     m_analyzer.apply(now, diagnosis::UdpProbingChanged{canProbe, stopped != StoppedProbes::None});
@@ -596,8 +554,8 @@ void ClusterMonitor::updateUdpProbing(base::Instant now) {
             events::SessionNotice::Severity::Info,
             base::phrase("Swimscope stopped its routine pings, because nodes could otherwise miss "
                          "broadcasts. RTT and UDP are not measured unless the pings are resumed."));
-    } else if (settings.mode == AccessMode::Observe && m_polls.isRunning()) {
-        m_probes.startSampling();
+    } else if (m_polls.isRunning()) {
+        startSamplingIfObserving();
     }
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/session/live/monitor/broadcast_guard.h"
 #include "engine/session/live/monitor/history_restorer.h"
 #include "engine/session/live/monitor/join_input.h"
 #include "engine/session/live/monitor/name_conflict_checker.h"
@@ -50,7 +51,7 @@ public:
     /// Returns when LiveAnalyzer::evaluate() must be called.
     std::optional<base::Instant> deadline() const { return m_analyzer.deadline(); }
     /// Returns true once an ack of an unknown program has carried a broadcast.
-    bool hasSeenBroadcast() const { return m_hasTakenBroadcast; }
+    bool hasSeenBroadcast() const { return m_guard.hasSeenBroadcast(); }
     /// Stops all automatic requests for good and closes the analyzer.
     void close(base::Instant now);
 
@@ -109,19 +110,15 @@ private:
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
     bool isForeignCluster(const poller::MemberView& view) const;
     bool isUnknownProgram() const;
-    /// Stops the routine pings after the poller has received a broadcast that a node may now miss.
-    void handleTakenBroadcast(base::Instant now);
-    /// Stops all probes if nodes answer polls, but their acks do not reach this host. A node may
-    /// have attached broadcasts to each ack that was lost.
-    void detectMissingAcks();
-    /// Returns true if the session limits its probes because they can take broadcasts.
-    bool sparesBroadcasts() const;
+    BroadcastGuard::Situation describeSituation() const;
+    /// Handles a user message that a node has attached to an ack for the poller.
+    void handlePiggybackedMessage(base::Instant now);
     /// Returns true if the UDP probes that the analyzer requests may be sent.
     bool canDiagnoseOverUdp() const;
-    StoppedProbes selectStoppedProbes() const;
+    /// Applies the decision of the BroadcastGuard.
     void updateUdpProbing(base::Instant now);
-    /// Returns true in Observe mode, and while a join waits for consent.
-    bool isObserving() const;
+    /// Starts the pings of Observe mode, unless polling is paused or no node has responded yet.
+    void startSamplingIfObserving();
     void updateAddresses(base::Instant now);
     void reportTraffic();
 
@@ -134,6 +131,7 @@ private:
     PollSchedule m_polls;
     HistoryRestorer m_history;
     ProbeSchedule m_probes;
+    BroadcastGuard m_guard{m_config.settings, m_analyzer, m_probes, m_outbox};
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
     NameConflictChecker m_nameConflicts{m_poller};
@@ -146,10 +144,6 @@ private:
     std::vector<base::Bytes> m_fileKeys;
     /// Null until the first member list has arrived.
     poller::MemberViewRef m_lastView;
-    /// True once an unknown program has piggybacked a user message in Observe mode.
-    bool m_hasTakenBroadcast = false;
-    /// Set by detectMissingAcks(), until the user resumes the pings or a local node runs.
-    bool m_hasMissedAcks = false;
     /// True if the first member list came with the state of Serf.
     bool m_isSerf = false;
     std::vector<base::Phrase> m_reportedNotices;
