@@ -17,6 +17,10 @@
 #include "engine/session/settings/raft_url.h"
 #include "engine/session/settings/settings.h"
 
+// A row of the table is built in three steps, which this file defines in order:
+//  1. A format, such as IntegerFormat, converts between one text and a value.
+//  2. A bind function connects a format to a field of LiveSettings, and returns the codec.
+//  3. The row gives the codec a key, the routes and sources that accept it, and the help.
 namespace swimscope::session {
 
 namespace setting_rows {
@@ -25,46 +29,48 @@ namespace {
 
 using Type = Setting::Type;
 using Codec = Setting::Codec;
-using Name = const std::string&;
 using Risk = events::JoinRisk::Kind;
 
-constexpr unsigned toBit(SettingRoute route) {
-    return 1U << static_cast<unsigned>(route);
-}
-
-constexpr unsigned kNode = toBit(SettingRoute::Node);
-constexpr unsigned kPoll = toBit(SettingRoute::Poll);
-constexpr unsigned kConnectivity = toBit(SettingRoute::Connectivity);
-constexpr unsigned kStatus = toBit(SettingRoute::Status);
-constexpr unsigned kSend = toBit(SettingRoute::Send);
-constexpr unsigned kReplay = toBit(SettingRoute::Replay);
-constexpr unsigned kGui = toBit(SettingRoute::Gui);
-constexpr unsigned kService = toBit(SettingRoute::Service);
-constexpr unsigned kProfile = toBit(SettingRoute::Profile);
-constexpr unsigned kRemote = toBit(SettingRoute::Remote);
-constexpr unsigned kCli = kNode | kPoll | kConnectivity | kStatus | kSend;
+constexpr SettingRoutes kNode = SettingRoute::Node;
+constexpr SettingRoutes kPoll = SettingRoute::Poll;
+constexpr SettingRoutes kConnectivity = SettingRoute::Connectivity;
+constexpr SettingRoutes kStatus = SettingRoute::Status;
+constexpr SettingRoutes kSend = SettingRoute::Send;
+constexpr SettingRoutes kReplay = SettingRoute::Replay;
+constexpr SettingRoutes kGui = SettingRoute::Gui;
+constexpr SettingRoutes kService = SettingRoute::Service;
+constexpr SettingRoutes kProfile = SettingRoute::Profile;
+constexpr SettingRoutes kRemote = SettingRoute::Remote;
+constexpr SettingRoutes kCli = kNode | kPoll | kConnectivity | kStatus | kSend;
 /// `send` joins for a broadcast or a user event.
-constexpr unsigned kJoiningCli = kNode | kSend;
-constexpr unsigned kEveryRoute = kCli | kGui | kService | kProfile | kRemote;
+constexpr SettingRoutes kJoiningCli = kNode | kSend;
+/// Every route except `replay`, which contacts no cluster.
+constexpr SettingRoutes kLiveRoutes = kCli | kGui | kService | kProfile | kRemote;
 
-// The kinds of sources. An attachment through a command is a kind of its own.
-constexpr unsigned kDirect = 1;
-constexpr unsigned kVia = 2;
-constexpr unsigned kKube = 4;
-constexpr unsigned kAttach = 8;
-constexpr unsigned kFile = 16;
-constexpr unsigned kDemo = 32;
-constexpr unsigned kAttachVia = 64;
-constexpr unsigned kAttached = kAttach | kAttachVia;
+constexpr SourceKinds kDirect = SourceKind::Direct;
+constexpr SourceKinds kVia = SourceKind::Via;
+constexpr SourceKinds kKube = SourceKind::Kube;
+constexpr SourceKinds kAttachVia = SourceKind::AttachVia;
+constexpr SourceKinds kAttached = kAttachVia | SourceKind::Attach;
+constexpr SourceKinds kFile = SourceKind::File;
+constexpr SourceKinds kDemo = SourceKind::Demo;
 /// The sources for which the session has an engine of its own.
-constexpr unsigned kEngines = kDirect | kVia | kKube | kDemo;
-/// The key that selects each alternative of Source, in the order of the bits above.
-constexpr std::string_view kSourceKeys[] = {"", "via", "kube", "attach", "file", "demo"};
-static_assert(std::size(kSourceKeys) == std::variant_size_v<Source>);
+constexpr SourceKinds kEngines = kDirect | kVia | kKube | kDemo;
 
-unsigned toBit(const Source& source) {
-    const auto* attach = std::get_if<AttachSource>(&source);
-    return attach && !attach->via.empty() ? kAttachVia : 1U << source.index();
+/// Visits a Source, so that a new alternative does not compile without a kind.
+struct SourceClassifier {
+    SourceKind operator()(const DirectSource&) const { return SourceKind::Direct; }
+    SourceKind operator()(const ViaSource&) const { return SourceKind::Via; }
+    SourceKind operator()(const KubeSource&) const { return SourceKind::Kube; }
+    SourceKind operator()(const FileSource&) const { return SourceKind::File; }
+    SourceKind operator()(const DemoSource&) const { return SourceKind::Demo; }
+    SourceKind operator()(const AttachSource& attach) const {
+        return attach.via.empty() ? SourceKind::Attach : SourceKind::AttachVia;
+    }
+};
+
+SourceKind classifySource(const Source& source) {
+    return std::visit(SourceClassifier(), source);
 }
 
 /// Returns the decimal number that base::parseBillionths() accepts.
@@ -77,8 +83,7 @@ std::string formatBillionths(std::int64_t count) {
     return text;
 }
 
-// A format converts between one text and a value. Its parse() returns false for an invalid text,
-// and describeError() then gives the reason.
+// Formats. parse() returns false for an invalid text, and describeError() then gives the reason.
 
 struct TextFormat {
     Type type = Type::Text;
@@ -90,7 +95,7 @@ struct TextFormat {
         return !isRequired || !text.empty();
     }
     std::string format(const std::string& value) const { return value; }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected a value that is not empty", name);
     }
 };
@@ -108,7 +113,7 @@ struct RaftApiFormat : TextFormat {
         value = text;
         return text == kRaftApiAuto || text == kRaftApiOff || parseRaftUrl(text);
     }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase(
             "Invalid {0}: expected auto, off or http://HOST:PORT. For HTTPS, use a local proxy.",
             name);
@@ -120,15 +125,16 @@ struct EndpointFormat {
 
     bool parse(const std::string& text, base::Endpoint& value) const {
         const auto endpoint = base::parseIpPort(text, {});
-        if (endpoint) {
-            value = *endpoint;
+        if (!endpoint || endpoint->ip.empty()) {
+            return false;
         }
-        return endpoint && !value.ip.empty();
+        value = *endpoint;
+        return true;
     }
     std::string format(const base::Endpoint& value) const {
         return value.ip.empty() ? std::string() : value.toString();
     }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected IP:PORT", name);
     }
 };
@@ -142,7 +148,7 @@ struct FlagFormat {
         return text == "true" || text == "false";
     }
     std::string format(bool value) const { return value != isInverted ? "true" : "false"; }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected true or false", name);
     }
 };
@@ -160,7 +166,7 @@ struct IntegerFormat {
         return isInteger && value >= minimum && value <= maximum;
     }
     std::string format(std::uint64_t value) const { return std::to_string(value); }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected an integer from {1} to {2}", name,
                             std::to_string(minimum), std::to_string(maximum));
     }
@@ -171,9 +177,9 @@ struct DurationFormat {
 
     bool parse(const std::string& text, base::Duration& value) const {
         // A history can be longer than the 1,000 hours that parseDuration() accepts.
-        if (std::uint32_t hours = 0;
-            text.ends_with('h') &&
-            IntegerFormat{0, 100'000}.parse(text.substr(0, text.size() - 1), hours)) {
+        constexpr IntegerFormat kHours{.minimum = 0, .maximum = 100'000};
+        std::uint32_t hours = 0;
+        if (text.ends_with('h') && kHours.parse(text.substr(0, text.size() - 1), hours)) {
             value = std::chrono::hours(hours);
             return true;
         }
@@ -188,7 +194,7 @@ struct DurationFormat {
         }
         return formatBillionths(value.count()) + "s";
     }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected a duration such as 500ms, 5s or 1m", name);
     }
 };
@@ -203,7 +209,7 @@ struct RequestRateFormat {
         return billionths.has_value();
     }
     std::string format(double value) const { return formatBillionths(std::llround(value * 1e9)); }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected a number", name);
     }
 };
@@ -218,7 +224,7 @@ struct ByteRateFormat {
     std::string format(std::uint64_t value) const {
         return value % 1000 == 0 ? std::to_string(value / 1000) + "k" : std::to_string(value);
     }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase(
             "Invalid {0}: expected 1k to 100G bytes per second, such as 64k or 1.5M", name);
     }
@@ -246,7 +252,7 @@ struct ChoiceFormat {
         }
         return {};
     }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         std::string list;
         for (const auto& choice : choices) {
             base::appendItem(list, ", ", choice.first);
@@ -260,20 +266,26 @@ struct TagFormat {
 
     bool parse(const std::string& text, Tag& tag) const {
         const std::size_t equals = text.find('=');
+        if (equals == std::string::npos || equals == 0) {
+            return false;
+        }
         tag = {text.substr(0, equals), text.substr(equals + 1)};
-        return equals != std::string::npos && equals > 0;
+        return true;
     }
     std::string format(const Tag& tag) const { return tag.first + "=" + tag.second; }
-    base::Phrase describeError(Name name) const {
+    base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected KEY=VALUE", name);
     }
 };
+
+// Codecs
 
 /// Returns a codec that reads a setting with `get`, writes it with `set`, and converts its text
 /// with `format`.
 template <typename Format, typename Get, typename Set>
 Codec bindAccessors(Format format, Get get, Set set) {
-    const auto parse = [=](const SettingValue& texts, Name name, LiveSettings& settings) {
+    const auto parse = [=](const SettingValue& texts, const std::string& name,
+                           LiveSettings& settings) {
         auto value = get(settings);
         if (!format.parse(texts.front(), value)) {
             return base::Status(base::Error{format.describeError(name)});
@@ -321,7 +333,8 @@ Codec bindSourceField(Value Owner::* member, Format format) {
 /// Returns the codec of a text that selects the source `Owner`.
 template <typename Owner>
 Codec bindSource(std::string Owner::* member, Type type = Type::Text) {
-    const auto parse = [member](const SettingValue& texts, Name, LiveSettings& settings) {
+    const auto parse = [member](const SettingValue& texts, const std::string&,
+                                LiveSettings& settings) {
         if (!std::holds_alternative<Owner>(settings.source)) {
             settings.source = Owner();
         }
@@ -334,9 +347,10 @@ Codec bindSource(std::string Owner::* member, Type type = Type::Text) {
             }};
 }
 
+/// An attached session only displays the results of the service, so its mode is Observe.
 Codec bindAttach() {
     Codec codec = bindSource(&AttachSource::cluster);
-    codec.parse = [select = codec.parse](const SettingValue& texts, Name name,
+    codec.parse = [select = codec.parse](const SettingValue& texts, const std::string& name,
                                          LiveSettings& settings) {
         settings.mode = AccessMode::Observe;
         return select(texts, name, settings);
@@ -346,7 +360,7 @@ Codec bindAttach() {
 
 Codec bindKube() {
     Codec codec = bindSource(&KubeSource::target);
-    codec.parse = [select = codec.parse](const SettingValue& texts, Name name,
+    codec.parse = [select = codec.parse](const SettingValue& texts, const std::string& name,
                                          LiveSettings& settings) -> base::Status {
         if (const auto target = remote::parseKubeTarget(texts.front()); !target) {
             return target.failure();
@@ -364,8 +378,9 @@ Codec bindDemo() {
         });
 }
 
+/// The command leads to the service if a cluster is attached, and otherwise to a remote engine.
 Codec bindVia() {
-    const auto parse = [](const SettingValue& texts, Name name,
+    const auto parse = [](const SettingValue& texts, const std::string& name,
                           LiveSettings& settings) -> base::Status {
         const std::string& command = texts.front();
         // An unset shell variable must not make the session contact this host's network.
@@ -385,6 +400,7 @@ Codec bindVia() {
             [](const LiveSettings& settings) { return SettingValue{settings.via()}; }};
 }
 
+/// Distinguishes an empty value from an unset one, which has no text.
 Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::* member) {
     Codec codec = bindAccessors(
         BytesFormat{},
@@ -402,7 +418,8 @@ Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::* member) {
 
 template <typename Element, typename List, typename Format>
 Codec bindList(List LiveSettings::* member, Format format) {
-    const auto parse = [=](const SettingValue& texts, Name name, LiveSettings& settings) {
+    const auto parse = [=](const SettingValue& texts, const std::string& name,
+                           LiveSettings& settings) {
         std::vector<Element> elements(texts.size());
         for (std::size_t i = 0; i < texts.size(); ++i) {
             if (!format.parse(texts[i], elements[i])) {
@@ -449,7 +466,8 @@ Codec bindTcpOnly() {
 }
 
 Codec bindKeys() {
-    const auto parse = [](const SettingValue& texts, Name, LiveSettings& settings) -> base::Status {
+    const auto parse = [](const SettingValue& texts, const std::string&,
+                          LiveSettings& settings) -> base::Status {
         auto keys = readKeySources({texts, std::nullopt}, std::nullopt);
         if (!keys) {
             return keys.failure();
@@ -467,8 +485,10 @@ Codec bindKeys() {
             }};
 }
 
+/// Appends the keys of the file to those of the row "keys", which must therefore come first.
 Codec bindKeyFile() {
-    const auto parse = [](const SettingValue& texts, Name, LiveSettings& settings) -> base::Status {
+    const auto parse = [](const SettingValue& texts, const std::string&,
+                          LiveSettings& settings) -> base::Status {
         const auto keys = readKeySources({{}, texts.front()}, std::nullopt);
         if (!keys) {
             return keys.failure();
@@ -481,222 +501,483 @@ Codec bindKeyFile() {
             [](const LiveSettings& settings) { return SettingValue{settings.keyFile}; }};
 }
 
-std::vector<Setting> makeRows() {
-    using S = LiveSettings;
-    using Agent = diagnosis::ConfiguredAgent;
-    const ChoiceFormat<AccessMode> modes{{{"observe", AccessMode::Observe},
-                                          {"observe-tcp", AccessMode::ObserveTcp},
-                                          {"join", AccessMode::Join}}};
-    ChoiceFormat<std::string> applications{{{"auto", "auto"}}};
+// Rows
+
+constexpr FlagFormat kFlag{};
+constexpr FlagFormat kNegatedFlag{.isInverted = true};
+constexpr TextFormat kText{};
+constexpr TextFormat kRequiredText{.isRequired = true};
+constexpr IntegerFormat kUint16{.minimum = 0, .maximum = 65535};
+
+ChoiceFormat<AccessMode> makeModeFormat() {
+    return {{{"observe", AccessMode::Observe},
+             {"observe-tcp", AccessMode::ObserveTcp},
+             {"join", AccessMode::Join}}};
+}
+
+ChoiceFormat<std::string> makeApplicationFormat() {
+    ChoiceFormat<std::string> format{{{"auto", "auto"}}};
     for (const diagnosis::Product* product : products::all().listApplications()) {
-        applications.choices.emplace_back(product->traits().id, product->traits().id);
+        format.choices.emplace_back(product->traits().id, product->traits().id);
     }
-    const ChoiceFormat<std::optional<swim::Timing>> timings{{{"auto", std::nullopt},
-                                                             {"lan", swim::Timing::Lan},
-                                                             {"wan", swim::Timing::Wan},
-                                                             {"local", swim::Timing::Local}}};
-    const ChoiceFormat<Risk> risks{{{"membership", Risk::Membership},
-                                    {"unknown-program", Risk::UnknownProgram},
-                                    {"application", Risk::Application},
-                                    {"name-reuse", Risk::NameReuse},
-                                    {"merge", Risk::Merge},
-                                    {"inbound-udp", Risk::InboundUdp},
-                                    {"address-name", Risk::AddressName},
-                                    {"address-tags", Risk::AddressTags},
-                                    {"meta-format", Risk::MetaFormat},
-                                    {"field-types", Risk::FieldTypes},
-                                    {"missing-fields", Risk::MissingFields},
-                                    {"ack-format", Risk::AckFormat},
-                                    {"crash", Risk::Crash},
-                                    {"tag-effect", Risk::TagEffect},
-                                    {"loopback-exposure", Risk::LoopbackExposure}}};
-    events::JoinRiskKinds forcedRisks = events::listProgramRisks();
-    forcedRisks.insert(Risk::Application);
-    const ChoiceFormat<JoinConfirmation> confirmations{{{"risks", JoinConfirmation::Risks},
-                                                        {"products", JoinConfirmation::Products},
-                                                        {"always", JoinConfirmation::Always}}};
+    return format;
+}
+
+ChoiceFormat<std::optional<swim::Timing>> makeTimingFormat() {
+    return {{{"auto", std::nullopt},
+             {"lan", swim::Timing::Lan},
+             {"wan", swim::Timing::Wan},
+             {"local", swim::Timing::Local}}};
+}
+
+ChoiceFormat<Risk> makeRiskFormat() {
+    return {{{"membership", Risk::Membership},
+             {"unknown-program", Risk::UnknownProgram},
+             {"application", Risk::Application},
+             {"name-reuse", Risk::NameReuse},
+             {"merge", Risk::Merge},
+             {"inbound-udp", Risk::InboundUdp},
+             {"address-name", Risk::AddressName},
+             {"address-tags", Risk::AddressTags},
+             {"meta-format", Risk::MetaFormat},
+             {"field-types", Risk::FieldTypes},
+             {"missing-fields", Risk::MissingFields},
+             {"ack-format", Risk::AckFormat},
+             {"crash", Risk::Crash},
+             {"tag-effect", Risk::TagEffect},
+             {"loopback-exposure", Risk::LoopbackExposure}}};
+}
+
+/// Returns the risks that --force accepts.
+events::JoinRiskKinds listForcedRisks() {
+    events::JoinRiskKinds risks = events::listProgramRisks();
+    risks.insert(Risk::Application);
+    return risks;
+}
+
+/// Returns the rows that select and configure the source.
+std::vector<Setting> makeSourceRows() {
+    return {
+        {.key = "attach",
+         .codec = bindAttach(),
+         .routes = kStatus | kGui | kProfile,
+         .sources = kDirect | kAttached,
+         .valueName = "CLUSTER",
+         .help = "Show this cluster of a running 'swimscope-node serve' instead of polling it"},
+        {.key = "kube",
+         .codec = bindKube(),
+         .routes = kCli | kGui | kProfile,
+         .sources = kDirect | kKube,
+         .valueName = "TARGET",
+         .help = "Connect to the pods of [NAMESPACE/]KIND/NAME[:PORT] with kubectl; KIND is svc, "
+                 "sts or "
+                 "pod"},
+        {.key = "demo",
+         .codec = bindDemo(),
+         .routes = kGui,
+         .sources = kDirect | kDemo,
+         .help = "Start a demo cluster on this host and join it"},
+        {.key = "file",
+         .codec = bindSource(&FileSource::path, Type::Path),
+         .routes = kGui,
+         .sources = kDirect | kFile,
+         .valueName = "FILE",
+         .help = "Open this recording, capture, lesson or lab run; - reads a capture from standard "
+                 "input",
+         .option = "recording"},
+        {.key = "via",
+         .codec = bindVia(),
+         .routes = kCli | kGui | kProfile,
+         .sources = kDirect | kVia | kAttached,
+         .valueName = "COMMAND",
+         .help =
+             "Run the engine on another host through this command, such as 'ssh bastion' (default: "
+             "this host)"},
+        {.key = "socket",
+         .codec = bindSourceField(&AttachSource::socket, kRequiredText),
+         .routes = kStatus | kGui | kProfile,
+         .sources = kAttached,
+         .valueName = "FILE",
+         .help =
+             std::string("Attach through this socket (default: ") + kDefaultServiceSocket + ")"},
+        {.key = "history",
+         .codec = bindSourceField(&AttachSource::history, DurationFormat{}),
+         .routes = kGui | kProfile,
+         .sources = kAttached,
+         .valueName = "TIME",
+         .help = "Download this much of the service's history, such as 72h (default: 24h)"},
+        {.key = "kube_context",
+         .codec = bindSourceField(&KubeSource::context, kRequiredText),
+         .routes = kCli | kGui | kProfile,
+         .sources = kKube,
+         .valueName = "NAME",
+         .help = "Use this context of kubectl (default: the current context)"},
+        {.key = "kube_debug",
+         .codec = bindSourceField(&KubeSource::allowDebugContainer, kFlag),
+         .routes = kCli | kGui,
+         .sources = kKube,
+         .help =
+             "Add one debug container if no pod has a shell, a writable folder and 64 MB of free "
+             "memory (default: ask)"},
+        {.key = "kube_image",
+         .codec = bindSourceField(&KubeSource::image, kText),
+         .routes = kCli | kGui | kProfile,
+         .sources = kKube,
+         .valueName = "IMAGE",
+         .help = "Use this image, which needs a shell, for the debug container (default: busybox)"},
+        {.key = "upload",
+         .codec = bindField(&LiveSettings::allowUpload, kFlag),
+         .routes = kCli | kGui,
+         .sources = kVia | kKube | kAttachVia,
+         .help =
+             "Copy swimscope-node to the remote host or pod if it is missing there (default: ask)"},
+        {.key = "remote_key_file",
+         .codec = bindField(&LiveSettings::remoteKeyFile, kText),
+         .routes = kCli | kGui | kProfile | kRemote,
+         .sources = kVia | kKube,
+         .valueName = "PATH",
+         .help = "Read gossip keys from this file on the remote host"},
+    };
+}
+
+/// Returns the rows that describe how to communicate with the cluster.
+std::vector<Setting> makeClusterRows() {
+    return {
+        {.key = "seeds",
+         .codec = bindList<std::string>(&LiveSettings::seeds, kText),
+         .routes = kLiveRoutes,
+         .sources = kDirect | kVia,
+         .valueName = "[NAME/]HOST[:PORT]",
+         .help = "Join through this seed, or through the DNS SRV records of _SERVICE._tcp.DOMAIN; "
+                 "repeatable",
+         .option = "--join"},
+        {.key = "mode",
+         .codec = bindField(&LiveSettings::mode, makeModeFormat()),
+         .routes = kProfile | kRemote,
+         .sources = kEngines},
+        {.key = "tcp_only",
+         .codec = bindTcpOnly(),
+         .routes = kStatus | kGui | kService,
+         .sources = kEngines,
+         .help = "Observe over TCP only and do not measure RTT"},
+        {.key = "keys",
+         .codec = bindKeys(),
+         .routes = kCli | kReplay | kGui | kRemote,
+         .sources = kEngines | kFile,
+         .valueName = "KEY",
+         .help = "Use this gossip key (base64 or hex); repeatable, primary key first",
+         .option = "--key"},
+        {.key = "key_file",
+         .codec = bindKeyFile(),
+         .routes = kCli | kReplay | kGui | kService,
+         .sources = kEngines | kFile,
+         .valueName = "FILE",
+         .help = "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
+                 "configuration file"},
+        {.key = "label",
+         .codec = bindField(&LiveSettings::label, kText),
+         .routes = kLiveRoutes | kReplay,
+         .sources = kEngines | kFile,
+         .valueName = "TEXT",
+         .help = "Set the cluster label (default: none)"},
+        {.key = "app",
+         .codec = bindField(&LiveSettings::app, makeApplicationFormat()),
+         .routes = kLiveRoutes | kReplay,
+         .sources = kEngines | kFile,
+         .valueName = products::all().formatApplications(),
+         .help = "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir "
+                 "and Tempo "
+                 "(default: auto)"},
+        {.key = "bind",
+         .codec = bindField(&LiveSettings::bind, TextFormat{Type::Words}),
+         .routes = kLiveRoutes,
+         .sources = kEngines,
+         .valueName = "IP:PORT",
+         .help =
+             "Listen on this address; repeatable for a node, which sends from the first (default: "
+             "0.0.0.0:7946 for a node, 127.0.0.1:7946 in a cluster on loopback, otherwise any "
+             "address "
+             "and port)"},
+        {.key = "advertise",
+         .codec = bindField(&LiveSettings::advertise, kText),
+         .routes = kLiveRoutes,
+         .sources = kEngines,
+         .valueName = "IP:PORT",
+         .help = "Set the address at which nodes can reach this host (default: auto-detect)"},
+        {.key = "skip_inbound_label_check",
+         .codec = bindField(&LiveSettings::skipInboundLabelCheck, kFlag),
+         .routes = kCli | kRemote,
+         .sources = kEngines,
+         .help = "Expect incoming traffic without a label, for use behind a proxy that removes it"},
+        {.key = "protocol",
+         .codec = bindField(&LiveSettings::protocolVersion, IntegerFormat{1, 5}),
+         .routes = kCli | kRemote,
+         .sources = kEngines,
+         .valueName = "1|2|3|4|5",
+         .help = "Set the memberlist protocol version (default: 2)"},
+        {.key = "dns_config",
+         .codec = bindField(&LiveSettings::dnsConfig, TextFormat{Type::Path}),
+         .routes = kCli | kService | kRemote,
+         .sources = kEngines,
+         .valueName = "FILE",
+         .help = "Read the DNS server from this file (default: /etc/resolv.conf)"},
+        {.key = "capture",
+         .codec = bindField(&LiveSettings::capture, kRequiredText),
+         .routes = kNode | kStatus | kGui,
+         .sources = kDirect,
+         .valueName = "FIFO|-",
+         .help =
+             "Show the path of each message, from this output of 'tcpdump -U -w -' (default: only "
+             "Swimscope's own packets)"},
+        {.key = "rate_limit",
+         .codec = bindField(&LiveSettings::rateLimit, ByteRateFormat{}),
+         .routes = kLiveRoutes,
+         .sources = kEngines,
+         .valueName = "RATE",
+         .help = "Limit polls and probes to this many bytes per second (default: 256k)"},
+    };
+}
+
+/// Returns the rows that pass the result of --agent-config to a remote engine.
+std::vector<Setting> makeAgentRows() {
+    using Agent = diagnosis::ConfiguredAgent;
     const ChoiceFormat<Agent::Location> locations{
         {{"none", Agent::Location::None},
          {"known", Agent::Location::Known},
          {"unknown", Agent::Location::Unknown},
          {"not-gossiping", Agent::Location::NotGossiping}}};
-    const IntegerFormat shortInteger{0, 65535};
-    const FlagFormat flag;
-    const FlagFormat negatedFlag{.isInverted = true};
-    const TextFormat text;
-    const TextFormat requiredText{.isRequired = true};
-    std::vector<Setting> rows{
-        // The source. These rows come first, because the others apply only to some sources.
-        {"attach", bindAttach(), kStatus | kGui | kProfile, kDirect | kAttached, "CLUSTER",
-         "Show this cluster of a running 'swimscope-node serve' instead of polling it"},
-        {"kube", bindKube(), kCli | kGui | kProfile, kDirect | kKube, "TARGET",
-         "Connect to the pods of [NAMESPACE/]KIND/NAME[:PORT] with kubectl; KIND is svc, sts or "
-         "pod"},
-        {"demo", bindDemo(), kGui, kDirect | kDemo, "",
-         "Start a demo cluster on this host and join it"},
-        {"file", bindSource(&FileSource::path, Type::Path), kGui, kDirect | kFile, "FILE",
-         "Open this recording, capture, lesson or lab run; - reads a capture from standard input",
-         "recording"},
-        {"via", bindVia(), kCli | kGui | kProfile, kDirect | kVia | kAttached, "COMMAND",
-         "Run the engine on another host through this command, such as 'ssh bastion' (default: "
-         "this host)"},
-        {"socket", bindSourceField(&AttachSource::socket, requiredText), kStatus | kGui | kProfile,
-         kAttached, "FILE",
-         std::string("Attach through this socket (default: ") + kDefaultServiceSocket + ")"},
-        {"history", bindSourceField(&AttachSource::history, DurationFormat{}), kGui | kProfile,
-         kAttached, "TIME",
-         "Download this much of the service's history, such as 72h (default: 24h)"},
-        {"kube_context", bindSourceField(&KubeSource::context, requiredText),
-         kCli | kGui | kProfile, kKube, "NAME",
-         "Use this context of kubectl (default: the current context)"},
-        {"kube_debug", bindSourceField(&KubeSource::allowDebugContainer, flag), kCli | kGui, kKube,
-         "",
-         "Add one debug container if no pod has a shell, a writable folder and 64 MB of free "
-         "memory (default: ask)"},
-        {"kube_image", bindSourceField(&KubeSource::image, text), kCli | kGui | kProfile, kKube,
-         "IMAGE",
-         "Use this image, which needs a shell, for the debug container (default: busybox)"},
-        {"upload", bindField(&S::allowUpload, flag), kCli | kGui, kVia | kKube | kAttachVia, "",
-         "Copy swimscope-node to the remote host or pod if it is missing there (default: ask)"},
-        {"remote_key_file", bindField(&S::remoteKeyFile, text), kCli | kGui | kProfile | kRemote,
-         kVia | kKube, "PATH", "Read gossip keys from this file on the remote host"},
+    return {
+        {.key = "agent_location",
+         .codec = bindAgentField(&Agent::location, locations),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_address",
+         .codec = bindAgentField(&Agent::address, EndpointFormat{}),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_name",
+         .codec = bindAgentField(&Agent::name, kText),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_supplies_keys",
+         .codec = bindAgentField(&Agent::suppliesKeys, kFlag),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_supplies_label",
+         .codec = bindAgentField(&Agent::suppliesLabel, kFlag),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_http_port",
+         .codec = bindAgentField(&Agent::httpPort, kUint16),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "replication_factor",
+         .codec = bindAgentField(&Agent::replicationFactor, kUint16),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "replication_setting",
+         .codec = bindAgentField(&Agent::replicationSetting, kText),
+         .routes = kRemote,
+         .sources = kEngines},
+    };
+}
 
-        // The cluster
-        {"seeds", bindList<std::string>(&S::seeds, text), kEveryRoute, kDirect | kVia,
-         "[NAME/]HOST[:PORT]",
-         "Join through this seed, or through the DNS SRV records of _SERVICE._tcp.DOMAIN; "
-         "repeatable",
-         "--join"},
-        {"mode", bindField(&S::mode, modes), kProfile | kRemote, kEngines},
-        {"tcp_only", bindTcpOnly(), kStatus | kGui | kService, kEngines, "",
-         "Observe over TCP only and do not measure RTT"},
-        {"keys", bindKeys(), kCli | kReplay | kGui | kRemote, kEngines | kFile, "KEY",
-         "Use this gossip key (base64 or hex); repeatable, primary key first", "--key"},
-        {"key_file", bindKeyFile(), kCli | kReplay | kGui | kService, kEngines | kFile, "FILE",
-         "Read gossip keys from a file: one per line, a Serf or Consul keyring, or a "
-         "configuration file"},
-        {"label", bindField(&S::label, text), kEveryRoute | kReplay, kEngines | kFile, "TEXT",
-         "Set the cluster label (default: none)"},
-        {"app", bindField(&S::app, applications), kEveryRoute | kReplay, kEngines | kFile,
-         products::all().formatApplications(),
-         "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir and Tempo "
-         "(default: auto)"},
-        {"bind", bindField(&S::bind, TextFormat{Type::Words}), kEveryRoute, kEngines, "IP:PORT",
-         "Listen on this address; repeatable for a node, which sends from the first (default: "
-         "0.0.0.0:7946 for a node, 127.0.0.1:7946 in a cluster on loopback, otherwise any address "
-         "and port)"},
-        {"advertise", bindField(&S::advertise, text), kEveryRoute, kEngines, "IP:PORT",
-         "Set the address at which nodes can reach this host (default: auto-detect)"},
-        {"skip_inbound_label_check", bindField(&S::skipInboundLabelCheck, flag), kCli | kRemote,
-         kEngines, "",
-         "Expect incoming traffic without a label, for use behind a proxy that removes it"},
-        {"protocol", bindField(&S::protocolVersion, IntegerFormat{1, 5}), kCli | kRemote, kEngines,
-         "1|2|3|4|5", "Set the memberlist protocol version (default: 2)"},
-        {"dns_config", bindField(&S::dnsConfig, TextFormat{Type::Path}), kCli | kService | kRemote,
-         kEngines, "FILE", "Read the DNS server from this file (default: /etc/resolv.conf)"},
-        {"capture", bindField(&S::capture, requiredText), kNode | kStatus | kGui, kDirect, "FIFO|-",
-         "Show the path of each message, from this output of 'tcpdump -U -w -' (default: only "
-         "Swimscope's own packets)"},
-        {"rate_limit", bindField(&S::rateLimit, ByteRateFormat{}), kEveryRoute, kEngines, "RATE",
-         "Limit polls and probes to this many bytes per second (default: 256k)"},
+std::vector<Setting> makeMonitoringRows() {
+    return {
+        {.key = "interval",
+         .codec = bindField(&LiveSettings::pollInterval, DurationFormat{}),
+         .routes = kService | kRemote,
+         .sources = kEngines},
+        {.key = "expect",
+         .codec = bindField(&LiveSettings::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
+         .routes = kLiveRoutes.without(kPoll | kSend),
+         .sources = kEngines,
+         .valueName = "N",
+         .help = "Report a finding if fewer nodes are alive (default: 2 for a single status run, "
+                 "otherwise "
+                 "0)"},
+        {.key = "raft_api",
+         .codec = bindField(&LiveSettings::raftApi, RaftApiFormat{}),
+         .routes = kLiveRoutes.without(kPoll | kConnectivity | kSend),
+         .sources = kEngines,
+         .valueName = "URL",
+         .help =
+             "Read the leader of Consul or Nomad from this HTTP API, or 'off' (default: auto, the "
+             "servers and an agent on this host)"},
+        {.key = "any_subnet",
+         .codec = bindField(&LiveSettings::allowAnySubnet, kFlag),
+         .routes = kConnectivity | kStatus | kService | kRemote,
+         .sources = kEngines,
+         .help = "Poll hosts outside the subnets of the given addresses, even if there are more "
+                 "than 256"},
+        {.key = "always_ping",
+         .codec = bindField(&LiveSettings::alwaysPing, kFlag),
+         .routes = kNode | kStatus | kGui | kProfile | kRemote,
+         .sources = kEngines,
+         .help = "Keep pinging while observing, even if nodes of an unknown program can then miss "
+                 "broadcasts"},
+        {.key = "ping_rate",
+         .codec = bindField(&LiveSettings::pingRate, RequestRateFormat{}),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "probe_rate",
+         .codec = bindField(&LiveSettings::probeRate, RequestRateFormat{}),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "reverse_probes",
+         .codec = bindField(&LiveSettings::allowReverseProbes, kFlag),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "emit_metrics",
+         .codec = bindField(&LiveSettings::emitMetrics, kFlag),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "auto_start",
+         .codec = bindField(&LiveSettings::autoStart, kFlag),
+         .routes = kRemote,
+         .sources = kEngines},
+    };
+}
 
-        // The agent of --agent-config
-        {"agent_location", bindAgentField(&Agent::location, locations), kRemote, kEngines},
-        {"agent_address", bindAgentField(&Agent::address, EndpointFormat{}), kRemote, kEngines},
-        {"agent_name", bindAgentField(&Agent::name, text), kRemote, kEngines},
-        {"agent_supplies_keys", bindAgentField(&Agent::suppliesKeys, flag), kRemote, kEngines},
-        {"agent_supplies_label", bindAgentField(&Agent::suppliesLabel, flag), kRemote, kEngines},
-        {"agent_http_port", bindAgentField(&Agent::httpPort, shortInteger), kRemote, kEngines},
-        {"replication_factor", bindAgentField(&Agent::replicationFactor, shortInteger), kRemote,
-         kEngines},
-        {"replication_setting", bindAgentField(&Agent::replicationSetting, text), kRemote,
-         kEngines},
+std::vector<Setting> makeLocalNodeRows() {
+    const ChoiceFormat<JoinConfirmation> confirmations{{{"risks", JoinConfirmation::Risks},
+                                                        {"products", JoinConfirmation::Products},
+                                                        {"always", JoinConfirmation::Always}}};
+    return {
+        {.key = "name",
+         .codec = bindField(&LiveSettings::name, kText),
+         .routes = kJoiningCli | kGui | kProfile | kRemote,
+         .sources = kEngines,
+         .valueName = "NODE",
+         .help = "Set the local node's name (default: swimscope-HOST)"},
+        {.key = "timing",
+         .codec = bindField(&LiveSettings::timing, makeTimingFormat()),
+         .routes = kNode | kGui | kProfile | kRemote,
+         .sources = kEngines,
+         .valueName = "auto|lan|wan|local",
+         .help = "Set the timing preset, which should match the cluster's (default: auto, as "
+                 "measured in "
+                 "Observe mode and otherwise lan)"},
+        {.key = "tags",
+         .codec = bindList<TagFormat::Tag>(&LiveSettings::tags, TagFormat{}),
+         .routes = kJoiningCli | kGui | kProfile | kRemote,
+         .sources = kEngines,
+         .valueName = "KEY=VALUE",
+         .help = "Add a tag; repeatable. The tag swimscope=VERSION is always added",
+         .option = "--tag"},
+        {.key = "meta",
+         .codec = bindOptionalBytes(&LiveSettings::meta),
+         .routes = kJoiningCli | kGui | kProfile | kRemote,
+         .sources = kEngines,
+         .valueName = "TEXT",
+         .help = "Send this metadata unchanged instead of tags (default: swimscope=VERSION)"},
+        {.key = "merge",
+         .codec = bindField(&LiveSettings::allowMerge, kFlag),
+         .routes = kNode | kGui | kRemote,
+         .sources = kEngines,
+         .help = "Join even if the seeds belong to separate clusters, which merges them"},
+        {.key = "accepted_risks",
+         .codec = bindList<Risk>(&LiveSettings::acceptedRisks, makeRiskFormat()),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "accepted_fields",
+         .codec = bindList<std::string>(&LiveSettings::acceptedFields, kText),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "join_confirmation",
+         .codec = bindField(&LiveSettings::joinConfirmation, confirmations),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "reuse_name",
+         .codec = bindRiskFlag({Risk::NameReuse}),
+         .routes = kJoiningCli,
+         .sources = kEngines,
+         .help = "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},
+        {.key = "force",
+         .codec = bindRiskFlag(listForcedRisks()),
+         .routes = kJoiningCli,
+         .sources = kEngines,
+         .help = "Join without asking, even if the application is unknown or may be harmed"},
+        {.key = "allow_server_tags",
+         .codec = bindField(&LiveSettings::allowServerTags, kFlag),
+         .routes = kNode | kRemote,
+         .sources = kEngines,
+         .help = "Allow role=consul and role=nomad, which make agents treat the local node as a "
+                 "server"},
+        {.key = "ack_payload",
+         .codec = bindOptionalBytes(&LiveSettings::ackPayload),
+         .routes = kJoiningCli | kRemote,
+         .sources = kEngines,
+         .valueName = "TEXT",
+         .help = "Send this payload in acks to a plain memberlist program (default: empty, or a "
+                 "minimal "
+                 "object if the nodes use JSON or msgpack)"},
+        {.key = "allow",
+         .codec = bindList<std::string>(&LiveSettings::allow, kText),
+         .routes = kNode | kRemote,
+         .sources = kEngines,
+         .valueName = "ADDRESS/PREFIX",
+         .help = "Accept only nodes in this network; repeatable (default: any network)"},
+        {.key = "no_verify_incoming",
+         .codec = bindField(&LiveSettings::verifyIncoming, kNegatedFlag),
+         .routes = kNode | kRemote,
+         .sources = kEngines,
+         .help = "Accept unencrypted traffic, for enabling encryption on a running cluster"},
+        {.key = "no_verify_outgoing",
+         .codec = bindField(&LiveSettings::verifyOutgoing, kNegatedFlag),
+         .routes = kNode | kRemote,
+         .sources = kEngines,
+         .help = "Send unencrypted traffic, for enabling encryption on a running cluster"},
     };
-    const std::vector<Setting> monitoring{
-        {"interval", bindField(&S::pollInterval, DurationFormat{}), kService | kRemote, kEngines},
-        {"expect", bindField(&S::expectedNodes, IntegerFormat{0, diagnosis::kMaxTracked}),
-         kEveryRoute & ~(kPoll | kSend), kEngines, "N",
-         "Report a finding if fewer nodes are alive (default: 2 for a single status run, otherwise "
-         "0)"},
-        {"raft_api", bindField(&S::raftApi, RaftApiFormat{}),
-         kEveryRoute & ~(kPoll | kConnectivity | kSend), kEngines, "URL",
-         "Read the leader of Consul or Nomad from this HTTP API, or 'off' (default: auto, the "
-         "servers and an agent on this host)"},
-        {"any_subnet", bindField(&S::allowAnySubnet, flag),
-         kConnectivity | kStatus | kService | kRemote, kEngines, "",
-         "Poll hosts outside the subnets of the given addresses, even if there are more than 256"},
-        {"always_ping", bindField(&S::alwaysPing, flag),
-         kNode | kStatus | kGui | kProfile | kRemote, kEngines, "",
-         "Keep pinging while observing, even if nodes of an unknown program can then miss "
-         "broadcasts"},
-        {"ping_rate", bindField(&S::pingRate, RequestRateFormat{}), kRemote, kEngines},
-        {"probe_rate", bindField(&S::probeRate, RequestRateFormat{}), kRemote, kEngines},
-        {"reverse_probes", bindField(&S::allowReverseProbes, flag), kRemote, kEngines},
-        {"emit_metrics", bindField(&S::emitMetrics, flag), kRemote, kEngines},
-        {"auto_start", bindField(&S::autoStart, flag), kRemote, kEngines},
+}
+
+std::vector<Setting> makeRows() {
+    std::vector<Setting> rows;
+    const auto append = [&rows](std::vector<Setting> group, Setting::Use use) {
+        for (Setting& row : group) {
+            row.use = use;
+            rows.push_back(std::move(row));
+        }
     };
-    const std::vector<Setting> localNode{
-        {"name", bindField(&S::name, text), kJoiningCli | kGui | kProfile | kRemote, kEngines,
-         "NODE", "Set the local node's name (default: swimscope-HOST)"},
-        {"timing", bindField(&S::timing, timings), kNode | kGui | kProfile | kRemote, kEngines,
-         "auto|lan|wan|local",
-         "Set the timing preset, which should match the cluster's (default: auto, as measured in "
-         "Observe mode and otherwise lan)"},
-        {"tags", bindList<TagFormat::Tag>(&S::tags, TagFormat{}),
-         kJoiningCli | kGui | kProfile | kRemote, kEngines, "KEY=VALUE",
-         "Add a tag; repeatable. The tag swimscope=VERSION is always added", "--tag"},
-        {"meta", bindOptionalBytes(&S::meta), kJoiningCli | kGui | kProfile | kRemote, kEngines,
-         "TEXT", "Send this metadata unchanged instead of tags (default: swimscope=VERSION)"},
-        {"merge", bindField(&S::allowMerge, flag), kNode | kGui | kRemote, kEngines, "",
-         "Join even if the seeds belong to separate clusters, which merges them"},
-        {"accepted_risks", bindList<Risk>(&S::acceptedRisks, risks), kRemote, kEngines},
-        {"accepted_fields", bindList<std::string>(&S::acceptedFields, TextFormat{}), kRemote,
-         kEngines},
-        {"join_confirmation", bindField(&S::joinConfirmation, confirmations), kRemote, kEngines},
-        {"reuse_name", bindRiskFlag({Risk::NameReuse}), kJoiningCli, kEngines, "",
-         "Join even if the name belongs to a failed or left Serf, Consul or Nomad agent"},
-        {"force", bindRiskFlag(forcedRisks), kJoiningCli, kEngines, "",
-         "Join without asking, even if the application is unknown or may be harmed"},
-        {"allow_server_tags", bindField(&S::allowServerTags, flag), kNode | kRemote, kEngines, "",
-         "Allow role=consul and role=nomad, which make agents treat the local node as a server"},
-        {"ack_payload", bindOptionalBytes(&S::ackPayload), kJoiningCli | kRemote, kEngines, "TEXT",
-         "Send this payload in acks to a plain memberlist program (default: empty, or a minimal "
-         "object if the nodes use JSON or msgpack)"},
-        {"allow", bindList<std::string>(&S::allow, text), kNode | kRemote, kEngines,
-         "ADDRESS/PREFIX", "Accept only nodes in this network; repeatable (default: any network)"},
-        {"no_verify_incoming", bindField(&S::verifyIncoming, negatedFlag), kNode | kRemote,
-         kEngines, "", "Accept unencrypted traffic, for enabling encryption on a running cluster"},
-        {"no_verify_outgoing", bindField(&S::verifyOutgoing, negatedFlag), kNode | kRemote,
-         kEngines, "", "Send unencrypted traffic, for enabling encryption on a running cluster"},
-    };
-    for (const Setting& row : monitoring) {
-        rows.emplace_back(row).use = Setting::Use::Monitoring;
-    }
-    for (const Setting& row : localNode) {
-        rows.emplace_back(row).use = Setting::Use::LocalNode;
-    }
+    // The source comes first, because the other rows apply only to some sources.
+    append(makeSourceRows(), Setting::Use::Connection);
+    append(makeClusterRows(), Setting::Use::Connection);
+    append(makeAgentRows(), Setting::Use::Connection);
+    append(makeMonitoringRows(), Setting::Use::Monitoring);
+    append(makeLocalNodeRows(), Setting::Use::LocalNode);
     return rows;
 }
 
 using NameOf = std::function<std::string(const Setting&)>;
 
-/// Explains why `row` does not apply to `source`.
-base::Phrase describeConflict(const Setting& row, const Source& source, const NameOf& nameOf) {
-    const auto nameSource = [&nameOf](std::size_t index) {
-        return nameOf(*findSetting(kSourceKeys[index]));
-    };
-    if (toBit(source) == kAttach && (row.sources & kAttachVia) != 0) {
-        return base::phrase("{0} requires {1}", nameOf(row), nameOf(*findSetting("via")));
-    }
-    if (toBit(source) != kDirect) {
-        return base::phrase("Cannot combine {0} with {1}", nameSource(source.index()), nameOf(row));
-    }
-    std::vector<std::string> required;
-    for (std::size_t index = 1; index < std::size(kSourceKeys); ++index) {
-        if ((row.sources >> index & 1) != 0) {
-            required.push_back(nameSource(index));
+/// The key of the row that selects each kind of source. No row is needed for a direct source.
+constexpr std::pair<SourceKind, std::string_view> kSourceKeys[] = {
+    {SourceKind::Via, "via"},   {SourceKind::Kube, "kube"}, {SourceKind::Attach, "attach"},
+    {SourceKind::File, "file"}, {SourceKind::Demo, "demo"},
+};
+
+/// Returns the names of the settings that select `sources`.
+std::vector<std::string> nameSources(SourceKinds sources, const NameOf& nameOf) {
+    std::vector<std::string> names;
+    for (const auto& [kind, key] : kSourceKeys) {
+        if (sources.contains(kind)) {
+            names.push_back(nameOf(*findSetting(key)));
         }
     }
+    return names;
+}
+
+/// Explains why `row` does not apply to `source`.
+base::Phrase describeConflict(const Setting& row, SourceKind source, const NameOf& nameOf) {
+    if (source == SourceKind::Attach && row.sources.contains(SourceKind::AttachVia)) {
+        return base::phrase("{0} requires {1}", nameOf(row), nameSources(kVia, nameOf).front());
+    }
+    if (source != SourceKind::Direct) {
+        const SourceKinds selected = kAttached.contains(source) ? kAttached : SourceKinds(source);
+        return base::phrase("Cannot combine {0} with {1}", nameSources(selected, nameOf).front(),
+                            nameOf(row));
+    }
+    const std::vector<std::string> required = nameSources(row.sources, nameOf);
     if (required.size() == 1) {
         return base::phrase("{0} requires {1}", nameOf(row), required[0]);
     }
@@ -708,7 +989,7 @@ base::Phrase describeConflict(const Setting& row, const Source& source, const Na
 }  // namespace setting_rows
 
 bool Setting::appliesTo(const Source& source) const {
-    return (sources & setting_rows::toBit(source)) != 0;
+    return sources.contains(setting_rows::classifySource(source));
 }
 
 std::string Setting::optionName() const {
@@ -747,7 +1028,8 @@ base::Status applySettings(const SettingValues& values, SettingRoute route, Live
             continue;
         }
         if (!row.appliesTo(settings.source)) {
-            return base::Error{setting_rows::describeConflict(row, settings.source, findName)};
+            const SourceKind source = setting_rows::classifySource(settings.source);
+            return base::Error{setting_rows::describeConflict(row, source, findName)};
         }
         const std::string name = findName(row);
         if (row.codec.type != Setting::Type::List && value->second.size() != 1) {

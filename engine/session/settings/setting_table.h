@@ -29,6 +29,33 @@ enum class SettingRoute : std::uint8_t {
     Remote,        ///< The request that starts a remote engine.
 };
 
+/// The kinds of Source. An attachment through a command accepts other settings than a local one.
+enum class SourceKind : std::uint8_t { Direct, Via, Kube, Attach, AttachVia, File, Demo };
+
+/// A set of enumerators, whose values must be less than 32.
+template <typename Enum>
+class EnumSet {
+public:
+    constexpr EnumSet() = default;
+    constexpr EnumSet(Enum value) : m_bits(1U << static_cast<unsigned>(value)) {}
+
+    constexpr bool contains(Enum value) const { return (m_bits & EnumSet(value).m_bits) != 0; }
+    constexpr EnumSet operator|(EnumSet other) const {
+        other.m_bits |= m_bits;
+        return other;
+    }
+    constexpr EnumSet without(EnumSet other) const {
+        other.m_bits = m_bits & ~other.m_bits;
+        return other;
+    }
+
+private:
+    std::uint32_t m_bits = 0;
+};
+
+using SettingRoutes = EnumSet<SettingRoute>;
+using SourceKinds = EnumSet<SourceKind>;
+
 /// A value as text. It has one element, unless the setting is a list. A flag is "true" or "false".
 using SettingValue = std::vector<std::string>;
 /// Values by Setting::key.
@@ -65,10 +92,10 @@ struct Setting {
     /// The name in the service's file, a profile and the remote start, in snake_case.
     std::string key;
     Codec codec;
-    /// One bit for each SettingRoute that accepts the setting.
-    unsigned routes = 0;
-    /// One bit for each kind of Source to which the setting applies.
-    unsigned sources = 0;
+    /// The routes that accept the setting.
+    SettingRoutes routes;
+    /// The sources to which the setting applies.
+    SourceKinds sources;
     /// Placeholder and description in the help. Empty if no command line accepts the setting.
     std::string valueName{};
     std::string help{};
@@ -76,9 +103,7 @@ struct Setting {
     std::string option{};
     Use use = Use::Connection;
 
-    bool isAcceptedBy(SettingRoute route) const {
-        return (routes >> static_cast<unsigned>(route) & 1) != 0;
-    }
+    bool isAcceptedBy(SettingRoute route) const { return routes.contains(route); }
     bool appliesTo(const Source& source) const;
     /// Returns the name of the option, such as "--rate-limit".
     std::string optionName() const;
