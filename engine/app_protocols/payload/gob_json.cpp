@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <bit>
+#include <functional>
+#include <initializer_list>
 #include <map>
 #include <set>
 #include <string>
@@ -11,7 +13,18 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/payload/json_scalars.h"
 
-// The documentation of the package encoding/gob specifies the format.
+// The documentation of the package encoding/gob specifies the format. In summary:
+//
+//  - A stream is a sequence of messages, each of which starts with its length.
+//  - A message starts with a type ID. A negative ID defines the type -ID, and a wireType follows.
+//    After any other ID, a value of that type follows.
+//  - A struct is a sequence of fields, and ends with 0. Each field starts with the difference from
+//    the previous field number. Fields with a zero value are omitted.
+//  - An interface is the registered name of its concrete type, the definitions that this type still
+//    needs, its ID, a length and the value.
+//
+// GobReader collects the definitions in a GobSchema while it decodes. GobWriter encodes with the
+// schema of a sample and copies its definitions unchanged, because JSON cannot express Go's types.
 namespace swimscope::app_protocols {
 
 namespace {
@@ -19,12 +32,14 @@ namespace {
 using GobTypeId = std::int64_t;
 
 constexpr GobTypeId kFirstGobUserType = 64;
+/// Limits the recursion, because a type can contain itself.
 constexpr int kMaxGobDepth = 64;
 /// The least share of the decoding budget that a value uses, because it needs far more time and
 /// memory than its few characters of JSON.
 constexpr std::size_t kGobValueCost = 8;
 
-/// One byte can stand for a struct with many omitted fields.
+/// Selects whether the JSON has the fields that the sender omitted. Their zeros can exceed the
+/// decoding budget, because one byte can stand for a struct with many fields.
 enum class OmittedFields : std::uint8_t { AddZeros, Skip };
 
 /// The first eight are the predefined type IDs, from 1.
@@ -44,12 +59,17 @@ enum class GobKind : std::uint8_t {
     Custom,
 };
 
+struct GobField {
+    std::string name;
+    GobTypeId type = 0;
+};
+
 struct GobType {
     GobKind kind = GobKind::Custom;
-    GobTypeId element = 0;
-    GobTypeId key = 0;
-    std::int64_t length = 0;
-    std::vector<std::pair<std::string, GobTypeId>> fields{};
+    GobTypeId element = 0;           ///< Of an array, a slice or a map.
+    GobTypeId key = 0;               ///< Of a map.
+    std::int64_t length = 0;         ///< Of an array.
+    std::vector<GobField> fields{};  ///< Of a struct.
 };
 
 /// The type of a value of a stream or an interface.
@@ -77,9 +97,11 @@ struct GobSchema {
     std::vector<base::BytesView> definitions;
     /// The concrete types of interfaces by their registered names.
     std::map<std::string, GobTypeUse> registeredTypes;
+    /// The type of each top-level value.
     std::vector<GobTypeUse> valueTypes;
 };
 
+/// gob sends the bytes of a float in reverse order, which shortens round numbers.
 std::uint64_t reverseGobBytes(std::uint64_t bits) {
     std::uint64_t reversed = 0;
     for (int shift = 0; shift < 64; shift += 8) {
@@ -104,6 +126,7 @@ json::Value makeGobPair(json::Value first, json::Value second) {
     return pair;
 }
 
+/// Returns the value of an omitted field, which is null if the kind has no simple zero.
 json::Value makeGobZero(GobKind kind) {
     switch (kind) {
         case GobKind::Bool:
@@ -136,10 +159,12 @@ public:
           m_omittedFields(omittedFields),
           m_form(form) {}
 
+    /// Returns the only value, or an array of all values.
     std::optional<json::Value> readStream() {
         json::Value values{json::Type::Array};
         while (!m_rest.empty()) {
-            const GobTypeId id = readTypeSequence(/*startsWithLength=*/true);
+            readMessageLength();
+            const GobTypeId id = readTypeSequence();
             m_schema.valueTypes.push_back({id, m_schema.definitions.size()});
             values.add({}, readOuterValue(id, 0));
             check(m_rest.size() == m_messageEnd);
@@ -150,6 +175,7 @@ public:
         return values.children.size() == 1 ? std::move(values.children.front()) : std::move(values);
     }
 
+    /// Returns true if the input has the outline of one struct of a user-defined type.
     bool readValueWithoutTypes() {
         const std::size_t length = readCount();
         const bool isOneMessage = length == m_rest.size();
@@ -162,6 +188,7 @@ public:
     bool isBudgetExhausted() const { return m_budget == 0; }
 
 private:
+    /// Fails the stream unless `condition` is true. Returns false after any failure.
     bool check(bool condition) {
         if (!condition) {
             m_hasFailed = true;
@@ -170,6 +197,7 @@ private:
         return !m_hasFailed;
     }
 
+    /// Deducts `bytes` from the decoding budget, and fails the stream if they exceed it.
     bool charge(std::size_t bytes) {
         const bool fits = bytes <= m_budget;
         m_budget -= std::min(bytes, m_budget);
@@ -193,7 +221,7 @@ private:
         if (first[0] < 0x80) {
             return first[0];
         }
-        // The byte is the negated number of big-endian bytes.
+        // The byte is the negated number of big-endian bytes, at most eight.
         check(first[0] >= 0xf8);
         std::uint64_t number = 0;
         for (const std::uint8_t byte : take(0x100u - first[0])) {
@@ -204,7 +232,8 @@ private:
 
     std::int64_t readInt() {
         const std::uint64_t bits = readUint();
-        return static_cast<std::int64_t>((bits & 1) != 0 ? ~(bits >> 1) : bits >> 1);
+        const bool isComplemented = (bits & 1) != 0;
+        return static_cast<std::int64_t>(isComplemented ? ~(bits >> 1) : bits >> 1);
     }
 
     json::Value readFloat() {
@@ -230,50 +259,65 @@ private:
         }
     }
 
-    /// Reads a CommonType or a fieldType.
-    std::pair<std::string, GobTypeId> readNameAndId() {
-        std::pair<std::string, GobTypeId> result;
-        readFields(2, [&](std::size_t field) {
-            if (field == 0) {
-                result.first = readName();
-            } else {
-                result.second = readInt();
-            }
-        });
-        return result;
+    /// Reads a struct with one reader for each of its fields, in the order of the fields.
+    void readKnownStruct(std::initializer_list<std::function<void()>> readers) {
+        readFields(readers.size(), [&](std::size_t field) { std::data(readers)[field](); });
     }
 
-    void readTypeProperty(GobType& type, std::size_t field) {
-        if (field == 0) {
-            readNameAndId();
-        } else if (type.kind == GobKind::Struct) {
-            std::set<std::string> names;
-            for (std::size_t count = readCount(); count > 0 && !m_hasFailed; --count) {
-                type.fields.push_back(readNameAndId());
-                const std::string& name = type.fields.back().first;
-                check(base::isPrintableUtf8(base::asBytes(name)) && names.insert(name).second);
-            }
-        } else if (type.kind == GobKind::Map && field == 1) {
-            type.key = readInt();
-        } else if (type.kind == GobKind::Array && field == 2) {
-            type.length = readInt();
-        } else {
-            type.element = readInt();
+    /// Reads a fieldType, or a CommonType, which has the same layout.
+    GobField readNameAndId() {
+        GobField field;
+        readKnownStruct({[&] { field.name = readName(); }, [&] { field.type = readInt(); }});
+        return field;
+    }
+
+    std::vector<GobField> readFieldTypes() {
+        std::vector<GobField> fields;
+        std::set<std::string> names;
+        for (std::size_t count = readCount(); count > 0 && !m_hasFailed; --count) {
+            const GobField& field = fields.emplace_back(readNameAndId());
+            const bool isUnique = names.insert(field.name).second;
+            check(isUnique && base::isPrintableUtf8(base::asBytes(field.name)));
         }
+        return fields;
     }
 
+    /// Reads an arrayType, a sliceType, a structType, a mapType or a gobEncoderType.
+    GobType readTypeDefinition(GobKind kind) {
+        GobType type{.kind = kind};
+        const auto common = [&] { readNameAndId(); };
+        const auto element = [&] { type.element = readInt(); };
+        switch (kind) {
+            case GobKind::Array:
+                readKnownStruct({common, element, [&] { type.length = readInt(); }});
+                break;
+            case GobKind::Slice:
+                readKnownStruct({common, element});
+                break;
+            case GobKind::Struct:
+                readKnownStruct({common, [&] { type.fields = readFieldTypes(); }});
+                break;
+            case GobKind::Map:
+                readKnownStruct({common, [&] { type.key = readInt(); }, element});
+                break;
+            default:
+                readKnownStruct({common});
+                break;
+        }
+        return type;
+    }
+
+    /// Reads a wireType, a struct in which exactly one field is set.
     GobType readWireType() {
-        // The alternatives of a wireType, each with the number of its fields.
-        static constexpr std::pair<GobKind, std::size_t> kAlternatives[] = {
-            {GobKind::Array, 3},  {GobKind::Slice, 2},  {GobKind::Struct, 2}, {GobKind::Map, 3},
-            {GobKind::Custom, 1}, {GobKind::Custom, 1}, {GobKind::Custom, 1}};
+        // The last three are GobEncoder, BinaryMarshaler and TextMarshaler.
+        static constexpr GobKind kFieldKinds[] = {GobKind::Array, GobKind::Slice,  GobKind::Struct,
+                                                  GobKind::Map,   GobKind::Custom, GobKind::Custom,
+                                                  GobKind::Custom};
         GobType type;
         int count = 0;
-        readFields(std::size(kAlternatives), [&](std::size_t alternative) {
+        readFields(std::size(kFieldKinds), [&](std::size_t field) {
             ++count;
-            type.kind = kAlternatives[alternative].first;
-            readFields(kAlternatives[alternative].second,
-                       [&](std::size_t field) { readTypeProperty(type, field); });
+            type = readTypeDefinition(kFieldKinds[field]);
         });
         check(count == 1);
         return type;
@@ -290,17 +334,16 @@ private:
     }
 
     /// Reads type definitions up to the type ID of a value, and returns that ID.
-    GobTypeId readTypeSequence(bool startsWithLength) {
-        if (startsWithLength) {
-            readMessageLength();
-        }
+    GobTypeId readTypeSequence() {
         for (;;) {
             const base::BytesView start = m_rest;
             const GobTypeId id = readInt();
-            if (id >= 0 || !check(id <= -kFirstGobUserType && id > INT32_MIN)) {
+            const bool isDefinition = id < 0;
+            if (!isDefinition || !check(id <= -kFirstGobUserType && id > INT32_MIN)) {
                 return id;
             }
-            check(m_schema.types.emplace(-id, readWireType()).second);
+            const bool isNewType = m_schema.types.emplace(-id, readWireType()).second;
+            check(isNewType);
             m_schema.definitions.push_back(start.first(start.size() - m_rest.size()));
             readMessageLength();
         }
@@ -316,8 +359,8 @@ private:
 
     json::Value readValue(GobTypeId id, int depth) {
         const GobType* type = m_schema.find(id);
-        const bool isValid = check(type != nullptr && depth <= kMaxGobDepth);
-        if (!type || !isValid || !charge(kGobValueCost)) {
+        check(type != nullptr && depth <= kMaxGobDepth);
+        if (type == nullptr || m_hasFailed || !charge(kGobValueCost)) {
             return {};
         }
         switch (type->kind) {
@@ -359,9 +402,10 @@ private:
         if (name.empty() || !check(base::isPrintableUtf8(base::asBytes(name)))) {
             return {};
         }
-        const GobTypeId id = readTypeSequence(/*startsWithLength=*/false);
+        const GobTypeId id = readTypeSequence();
         const GobTypeUse use{id, m_schema.definitions.size()};
-        check(m_schema.registeredTypes.emplace(name, use).first->second.id == id);
+        const GobTypeUse& firstUse = m_schema.registeredTypes.emplace(name, use).first->second;
+        check(firstUse.id == id);
         // This length serves only to skip the value.
         readUint();
         json::Value value{json::Type::Object};
@@ -382,11 +426,14 @@ private:
 
     json::Value readStruct(const GobType& type, int depth) {
         json::Value object{json::Type::Object};
-        // The encoder visits every field, including the skipped ones.
+        // GobWriter visits every field, including the omitted ones, so a sample must pay for them.
         charge(type.fields.size() / kGobValueCost);
         std::size_t next = 0;
         const auto addZerosUpTo = [&](std::size_t end) {
-            for (; m_omittedFields == OmittedFields::AddZeros && next < end; ++next) {
+            if (m_omittedFields == OmittedFields::Skip) {
+                return;
+            }
+            for (; next < end; ++next) {
                 const auto& [name, id] = type.fields[next];
                 if (!charge(kGobValueCost + name.size())) {
                     return;
@@ -514,35 +561,15 @@ private:
         }
         switch (type->kind) {
             case GobKind::Bool:
-                if (value.type != json::Type::Bool) {
-                    return makeValueError(field, base::phrase("true or false"));
-                }
-                appendGobUint(out, value.text == "true" ? 1 : 0);
-                return {};
+                return writeBool(out, value, field);
             case GobKind::Int:
-                if (const auto number = value.toInteger()) {
-                    appendGobInt(out, *number);
-                    return {};
-                }
-                return makeValueError(
-                    field, base::phrase("a number that fits {0}", base::verbatim("int64")));
+                return writeInt(out, value, field);
             case GobKind::Uint:
-                if (const auto number = readUnsignedValue(value)) {
-                    appendGobUint(out, *number);
-                    return {};
-                }
-                return makeValueError(
-                    field, base::phrase("a number that fits {0}", base::verbatim("uint64")));
+                return writeUint(out, value, field);
             case GobKind::Float:
                 return writeFloat(out, value, field);
             case GobKind::Complex:
-                if (!isPair(value)) {
-                    return makeValueError(field, base::phrase("an array of length {0}", 2));
-                }
-                if (base::Status status = writeFloat(out, value.children[0], field); !status) {
-                    return status;
-                }
-                return writeFloat(out, value.children[1], field);
+                return writeComplex(out, value, field);
             case GobKind::Interface:
                 return writeInterface(out, value, field);
             case GobKind::Array:
@@ -560,6 +587,7 @@ private:
         return writeString(out, value, field);
     }
 
+    /// Returns the key of a member of an object as a value.
     static json::Value readKey(const json::Value& member) {
         return member.hasLiteralKey ? parseNotation(member.key).value.value_or(json::Value())
                                     : json::makeString(member.key);
@@ -567,6 +595,37 @@ private:
 
     static bool isPair(const json::Value& value) {
         return value.type == json::Type::Array && value.children.size() == 2;
+    }
+
+    static base::Status writeBool(base::Bytes& out, const json::Value& value,
+                                  std::string_view field) {
+        if (value.type != json::Type::Bool) {
+            return makeValueError(field, base::phrase("true or false"));
+        }
+        appendGobUint(out, value.text == "true" ? 1 : 0);
+        return {};
+    }
+
+    static base::Status writeInt(base::Bytes& out, const json::Value& value,
+                                 std::string_view field) {
+        const auto number = value.toInteger();
+        if (!number) {
+            return makeValueError(field,
+                                  base::phrase("a number that fits {0}", base::verbatim("int64")));
+        }
+        appendGobInt(out, *number);
+        return {};
+    }
+
+    static base::Status writeUint(base::Bytes& out, const json::Value& value,
+                                  std::string_view field) {
+        const auto number = readUnsignedValue(value);
+        if (!number) {
+            return makeValueError(field,
+                                  base::phrase("a number that fits {0}", base::verbatim("uint64")));
+        }
+        appendGobUint(out, *number);
+        return {};
     }
 
     static base::Status writeFloat(base::Bytes& out, const json::Value& value,
@@ -578,6 +637,17 @@ private:
         }
         appendGobUint(out, reverseGobBytes(std::bit_cast<std::uint64_t>(*number)));
         return {};
+    }
+
+    static base::Status writeComplex(base::Bytes& out, const json::Value& value,
+                                     std::string_view field) {
+        if (!isPair(value)) {
+            return makeValueError(field, base::phrase("an array of length {0}", 2));
+        }
+        if (base::Status status = writeFloat(out, value.children[0], field); !status) {
+            return status;
+        }
+        return writeFloat(out, value.children[1], field);
     }
 
     static base::Status writeString(base::Bytes& out, const json::Value& value,
@@ -610,6 +680,7 @@ private:
         }
         appendGobBytes(out, base::asBytes(type->first));
         writeTypeSequence(out, type->second);
+        // The value has its own buffer, to which the offsets of its definitions refer.
         std::vector<std::size_t> outerEnds = std::exchange(m_messageEnds, {});
         base::Bytes content;
         base::Status status = writeOuterValue(content, type->second.id, value.at("value"), field);
@@ -636,6 +707,12 @@ private:
         return {};
     }
 
+    /// Returns true if `encoded` is a zero value. Omitting it keeps a pointer to the field nil.
+    bool isOmittedByGo(GobTypeId id, base::BytesView encoded) const {
+        const bool hasSimpleZero = makeGobZero(m_schema.find(id)->kind).type != json::Type::Null;
+        return hasSimpleZero && std::cmp_equal(std::ranges::count(encoded, 0), encoded.size());
+    }
+
     base::Status writeStruct(base::Bytes& out, const GobType& type, const json::Value& object,
                              std::string_view field) {
         if (object.type != json::Type::Object) {
@@ -658,10 +735,7 @@ private:
             if (base::Status status = write(out, id, *member.mapped(), name); !status) {
                 return status;
             }
-            // Go omits zero values, which keeps a pointer to such a field nil.
-            const base::BytesView content = base::BytesView(out).subspan(valueStart);
-            const bool canBeOmitted = makeGobZero(m_schema.find(id)->kind).type != json::Type::Null;
-            if (canBeOmitted && std::cmp_equal(std::ranges::count(content, 0), content.size())) {
+            if (isOmittedByGo(id, base::BytesView(out).subspan(valueStart))) {
                 out.resize(fieldStart);
             } else {
                 delta = 0;
@@ -687,18 +761,32 @@ private:
         }
         appendGobUint(out, map.children.size());
         for (const json::Value& entry : map.children) {
-            base::Status status =
-                write(out, type.key, isObject ? readKey(entry) : entry.children[0], field);
-            m_lastValue = &entry;
-            if (status) {
-                status = write(out, type.element, isObject ? entry : entry.children[1],
-                               isObject ? std::string_view(entry.key) : field);
-            }
+            base::Status status = isObject ? writeMapMember(out, type, entry, field)
+                                           : writeMapPair(out, type, entry, field);
             if (!status) {
                 return status;
             }
         }
         return {};
+    }
+
+    base::Status writeMapMember(base::Bytes& out, const GobType& type, const json::Value& member,
+                                std::string_view field) {
+        if (base::Status status = write(out, type.key, readKey(member), field); !status) {
+            // The key was a temporary value.
+            m_lastValue = &member;
+            return status;
+        }
+        return write(out, type.element, member, member.key);
+    }
+
+    base::Status writeMapPair(base::Bytes& out, const GobType& type, const json::Value& pair,
+                              std::string_view field) {
+        if (base::Status status = write(out, type.key, pair.children[0], field); !status) {
+            m_lastValue = &pair;
+            return status;
+        }
+        return write(out, type.element, pair.children[1], field);
     }
 
     const GobSchema& m_schema;
@@ -715,6 +803,7 @@ std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
     if (bytes.size() > kMaxDecodedBytes) {
         return std::nullopt;
     }
+    // The second attempt is for a valid stream whose zeros exceed the budget.
     for (const OmittedFields omittedFields : {OmittedFields::AddZeros, OmittedFields::Skip}) {
         GobReader reader(bytes, omittedFields, form);
         std::optional<json::Value> value = reader.readStream();
