@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <type_traits>
 #include <utility>
 
 #include "engine/app_protocols/member_role.h"
@@ -41,27 +40,23 @@ base::Phrase summarizeMembers(const std::vector<swim::Member>& members) {
 
 /// Returns true if a command that sends no message requires Join mode.
 bool needsJoinMode(const SessionCommand& command) {
-    return std::visit(
-        [](const auto& alternative) {
-            using Alternative = std::decay_t<decltype(alternative)>;
-            return std::is_same_v<Alternative, SetMetaCommand> ||
-                   std::is_same_v<Alternative, SetTagsCommand> ||
-                   std::is_same_v<Alternative, HealthCommand> ||
-                   std::is_same_v<Alternative, KeysCommand> ||
-                   std::is_same_v<Alternative, SetVerificationCommand>;
-        },
-        command);
+    const bool editsMetadata = std::holds_alternative<SetMetaCommand>(command) ||
+                               std::holds_alternative<SetTagsCommand>(command);
+    const bool concernsEncryption = std::holds_alternative<KeysCommand>(command) ||
+                                    std::holds_alternative<SetVerificationCommand>(command);
+    return editsMetadata || concernsEncryption || std::holds_alternative<HealthCommand>(command);
 }
 
 /// Returns the addresses that the user has entered in a command.
 std::vector<std::string> listEnteredAddresses(const SessionCommand& command) {
-    const auto* request = std::get_if<poller::PollerCommand>(&command);
     if (const auto* join = std::get_if<JoinCommand>(&command)) {
         return join->seeds;
     }
     if (const auto* ping = std::get_if<PingCommand>(&command)) {
         return {ping->address};
     }
+    // std::get_if() accepts a null pointer.
+    const auto* request = std::get_if<poller::PollerCommand>(&command);
     if (const auto* fetch = std::get_if<poller::FetchMembers>(request)) {
         return {fetch->address};
     }
@@ -101,50 +96,103 @@ base::Phrase describeUnlistedNode(diagnosis::MemberState state) {
                         base::verbatim(diagnosis::memberStateName(state)));
 }
 
+/// Returns an error if another process may have the last known address of `node` by now.
+base::Status checkAddressIsCurrent(const std::string& node, diagnosis::Verdict verdict) {
+    if (verdict == diagnosis::Verdict::Dead || verdict == diagnosis::Verdict::Left) {
+        return base::Error{base::phrase("Cannot send to {0}: {1}", node,
+                                        base::phrase("the node is dead or has left"))};
+    }
+    if (verdict == diagnosis::Verdict::Unknown) {
+        // The address is from a history or from an outdated list.
+        return base::Error{base::phrase("Cannot send to {0}: {1}", node,
+                                        base::phrase("no current member list has the node"))};
+    }
+    return {};
+}
+
+/// Lists the fingerprints of `keys`, whose first element is the primary key.
+base::Phrase describeKeyring(const std::vector<base::Bytes>& keys) {
+    if (keys.empty()) {
+        return base::phrase("No keys installed. Traffic is not encrypted.");
+    }
+    std::vector<base::Phrase> fingerprints;
+    for (const base::Bytes& key : keys) {
+        fingerprints.push_back(base::verbatim(base::fingerprintKey(key)));
+    }
+    fingerprints.front() = base::phrase("{0} (primary)", fingerprints.front());
+    return base::plural(keys.size(), "{0} key, with the fingerprint {1}",
+                        "{0} keys, with the fingerprints {1}", keys.size(),
+                        base::formatList(fingerprints));
+}
+
 }  // namespace
 
 void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand command) {
     m_now = now;
     m_id = id;
-    if (auto* broadcast = std::get_if<BroadcastCommand>(&command);
-        broadcast && !broadcast->envelope) {
-        const std::set<diagnosis::Recipient> peers =
-            m_modes.isAdmitted() ? findRecipients() : std::set<diagnosis::Recipient>();
-        broadcast->envelope = diagnosis::prefersEnvelope({peers.begin(), peers.end()});
+    if (const base::Status status = checkAndExecute(std::move(command)); !status) {
+        m_outbox.reply(id, /*ok=*/false, status.error());
     }
-    std::optional<events::MessageRecord> sent = describeSentMessage(id, command);
+}
+
+base::Status CommandRunner::checkAndExecute(SessionCommand command) {
+    if (auto* broadcast = std::get_if<BroadcastCommand>(&command)) {
+        chooseEnvelope(*broadcast);
+    }
+    std::optional<events::MessageRecord> sent = describeSentMessage(m_id, command);
     const bool sendsMessage = sent.has_value();
     if (sendsMessage) {
-        sent->time = m_environment.clocksAt(now).wall;
+        sent->time = m_environment.clocksAt(m_now).wall;
         sent->hasCallback = m_modes.isAdmitted();
-        m_outbox.recipients().beginSend(now, id, *std::move(sent));
+        m_outbox.recipients().beginSend(m_now, m_id, *std::move(sent));
         m_outbox.flush();
-        if (const base::Status status = checkWritable(command); !status) {
-            reply(false, status.error());
-            return;
+        if (base::Status status = checkWritable(command); !status) {
+            return status;
         }
     }
+    if (base::Status status = checkMode(command, sendsMessage); !status) {
+        return status;
+    }
+    if (base::Status status = allowEnteredAddresses(command); !status) {
+        return status;
+    }
+    return std::visit([this](const auto& alternative) { return execute(alternative); }, command);
+}
+
+void CommandRunner::chooseEnvelope(BroadcastCommand& broadcast) {
+    if (broadcast.envelope.has_value()) {
+        return;
+    }
+    std::set<diagnosis::Recipient> peers;
+    if (m_modes.isAdmitted()) {
+        peers = findRecipients();
+    }
+    broadcast.envelope = diagnosis::prefersEnvelope({peers.begin(), peers.end()});
+}
+
+base::Status CommandRunner::checkMode(const SessionCommand& command, bool sendsMessage) {
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
     if (!m_modes.supervisor() && (isGossip || needsJoinMode(command))) {
-        reply(false, base::phrase("This command requires Join mode. Run \"mode join\" first."));
-        return;
+        return base::Error{
+            base::phrase("This command requires Join mode. Run \"mode join\" first.")};
     }
     if (sendsMessage && m_modes.hasLeft()) {
-        reply(false, base::phrase("The local node has already left"));
-        return;
+        return base::Error{base::phrase("The local node has already left")};
     }
     if (isGossip && !m_modes.isAdmitted()) {
-        reply(false, base::phrase("Cannot send: the local node has not joined the cluster."));
-        return;
+        return base::Error{base::phrase("Cannot send: the local node has not joined the cluster.")};
     }
+    return {};
+}
+
+base::Status CommandRunner::allowEnteredAddresses(const SessionCommand& command) {
     for (const std::string& address : listEnteredAddresses(command)) {
-        if (const base::Status status = checkNotAKey(address); !status) {
-            reply(false, status.error());
-            return;
+        if (base::Status status = checkNotAKey(address); !status) {
+            return status;
         }
         m_monitor.poller().contacts()->addSeed(address, kDefaultPort);
     }
-    std::visit(*this, command);
+    return {};
 }
 
 base::Status CommandRunner::checkWritable(const SessionCommand& command) {
@@ -172,28 +220,29 @@ base::Status CommandRunner::checkWritable(const SessionCommand& command) {
     return {};
 }
 
-void CommandRunner::operator()(const SetModeCommand& set) {
+base::Status CommandRunner::execute(const SetModeCommand& set) {
     if (set.mode) {
         m_modes.setMode(m_now, m_id, *set.mode);
-        return;
+        return {};
     }
-    const events::ConnectionState& now = m_outbox.connection();
-    reply(true, base::phrase("Mode: {0}. State: {1} for the last {2}. {3}",
-                             base::verbatim(events::accessModeName(now.mode)),
-                             base::verbatim(events::connectionStateName(now.kind)),
-                             base::formatDuration(m_now - now.since), now.text));
+    const events::ConnectionState& state = m_outbox.connection();
+    reportSuccess(base::phrase("Mode: {0}. State: {1} for the last {2}. {3}",
+                               base::verbatim(events::accessModeName(state.mode)),
+                               base::verbatim(events::connectionStateName(state.kind)),
+                               base::formatDuration(m_now - state.since), state.text));
+    return {};
 }
 
-void CommandRunner::operator()(const JoinCommand& join) {
+base::Status CommandRunner::execute(const JoinCommand& join) {
     m_modes.join(m_now, m_id, join);
+    return {};
 }
 
-void CommandRunner::operator()(const AcceptJoinCommand& accept) {
+base::Status CommandRunner::execute(const AcceptJoinCommand& accept) {
     const events::JoinPlan* plan =
         m_modes.supervisor() ? m_modes.supervisor()->pendingPlan() : nullptr;
     if (plan == nullptr) {
-        reply(false, base::phrase("Cannot accept: no join is waiting for confirmation"));
-        return;
+        return base::Error{base::phrase("Cannot accept: no join is waiting for confirmation")};
     }
     LiveSettings settings = m_settings.get();
     settings.acceptedRisks.merge(accept.risks.value_or(plan->openRisks()));
@@ -210,38 +259,40 @@ void CommandRunner::operator()(const AcceptJoinCommand& accept) {
     if (accept.ackPayload) {
         settings.ackPayload = accept.ackPayload;
     }
-    if (const base::Status status = checkMetadata(settings); !status) {
-        reply(false, status.error());
-        return;
+    if (base::Status status = checkMetadata(settings); !status) {
+        return status;
     }
     if (accept.name) {
-        if (const base::Status status = m_modes.checkRename(*accept.name); !status) {
-            reply(false, status.error());
-            return;
+        if (base::Status status = m_modes.checkRename(*accept.name); !status) {
+            return status;
         }
         settings.name = *accept.name;
     }
     m_modes.acceptPlan(m_now, m_id, std::move(settings));
+    return {};
 }
 
-void CommandRunner::operator()(const LeaveCommand&) {
+base::Status CommandRunner::execute(const LeaveCommand&) {
     m_modes.leave(m_now, m_id);
+    return {};
 }
 
-void CommandRunner::operator()(const MembersCommand&) {
+base::Status CommandRunner::execute(const MembersCommand&) {
     m_monitor.analyzer().evaluate(m_now);
     events::MemberListing listing = m_modes.memberListing();
     listing.id = m_id;
     const base::Phrase text = summarizeMembers(listing.members);
     m_outbox.report(std::move(listing));
-    reply(true, text);
+    reportSuccess(text);
+    return {};
 }
 
 const diagnosis::Product& CommandRunner::findClusterApplication() {
     const diagnosis::Product& own = products::all().find(app().name());
-    return &own == &products::all().plain()
-               ? products::all().find(m_modes.supervisor()->detectedApp())
-               : own;
+    if (&own != &products::all().plain()) {
+        return own;
+    }
+    return products::all().find(m_modes.supervisor()->detectedApp());
 }
 
 std::set<diagnosis::Recipient> CommandRunner::findRecipients(
@@ -250,8 +301,10 @@ std::set<diagnosis::Recipient> CommandRunner::findRecipients(
     std::set<diagnosis::Recipient> recipients;
     for (const swim::Member& peer : node().members()) {
         const std::string name(peer.name());
-        if (recipient ? name != *recipient
-                      : name == m_settings.get().name || peer.state == swim::State::Left) {
+        const bool receivesGossip =
+            name != m_settings.get().name && peer.state != swim::State::Left;
+        const bool isRecipient = recipient ? name == *recipient : receivesGossip;
+        if (!isRecipient) {
             continue;
         }
         recipients.insert(diagnosis::findRecipient(
@@ -288,23 +341,20 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
     if (!prepared.status) {
         return prepared.status.failure();
     }
-    poller::SendMessage message{send.node, {}, std::move(prepared.encoded.bytes), send.reliable};
     if (view->tcpOnly) {
         return base::Error{base::phrase(
             "Cannot send: this cluster has its own TCP transport, which Swimscope can only poll.")};
     }
+    poller::SendMessage message{send.node, {}, std::move(prepared.encoded.bytes), send.reliable};
     if (send.address) {
         message.address = *send.address;
-    } else if (member->verdict() == diagnosis::Verdict::Dead ||
-               member->verdict() == diagnosis::Verdict::Left) {
-        // Another process may have the address by now.
-        return base::Error{base::phrase("Cannot send to {0}: {1}", send.node,
-                                        base::phrase("the node is dead or has left"))};
-    } else if (member->verdict() == diagnosis::Verdict::Unknown) {
-        // The address is from a history or from an outdated list.
-        return base::Error{base::phrase("Cannot send to {0}: {1}", send.node,
-                                        base::phrase("no current member list has the node"))};
-    } else if (cluster.isForwarded && view->observer == send.node) {
+        return message;
+    }
+    if (base::Status status = checkAddressIsCurrent(send.node, member->verdict()); !status) {
+        return status.failure();
+    }
+    if (cluster.isForwarded && view->observer == send.node) {
+        // A port forward reaches the node at another address than the one that it advertises.
         message.address = view->address;
     } else {
         message.address = {member->address().ip.unmapped(), member->address().port};
@@ -320,21 +370,26 @@ events::PreparedMessage CommandRunner::prepareMemberMessage(const events::Messag
                                m_environment.clocksAt(m_now).wall});
 }
 
-void CommandRunner::operator()(const SendCommand& send) {
-    if (!m_modes.isAdmitted()) {
-        auto message = prepareNonMemberMessage(send);
-        if (!message) {
-            reply(false, message.error());
-            return;
-        }
-        m_outbox.recipients().recordBytes(m_id, message->payload);
-        m_monitor.submit(m_id, *std::move(message));
-        return;
+base::Status CommandRunner::execute(const SendCommand& send) {
+    return m_modes.isAdmitted() ? sendAsMember(send) : sendAsNonMember(send);
+}
+
+base::Status CommandRunner::sendAsNonMember(const SendCommand& send) {
+    auto message = prepareNonMemberMessage(send);
+    if (!message) {
+        return message.failure();
     }
+    m_outbox.recipients().recordBytes(m_id, message->payload);
+    m_monitor.submit(m_id, *std::move(message));
+    return {};
+}
+
+base::Status CommandRunner::sendAsMember(const SendCommand& send) {
     const std::set<diagnosis::Recipient> recipients = findRecipients(send.node);
     const diagnosis::MemberStatus* listed = m_monitor.status().find(send.node);
     if (recipients.empty() && listed != nullptr) {
-        // Another process may have the node's former address by now.
+        // Another process may have the node's former address by now. This result is reported here,
+        // because the record of the message shows its cause separately.
         const base::Phrase cause = describeUnlistedNode(listed->nodeVerdict().state());
         m_outbox.report(swim::Event(
             swim::CommandResult{.id = m_id,
@@ -342,12 +397,11 @@ void CommandRunner::operator()(const SendCommand& send) {
                                 .text = base::phrase("Cannot send to {0}: {1}", send.node, cause),
                                 .elapsed = {},
                                 .cause = base::Error{cause}}));
-        return;
+        return {};
     }
     events::PreparedMessage prepared = prepareMemberMessage(toMessageRequest(send, recipients));
     if (!prepared.status) {
-        reply(false, prepared.status.error());
-        return;
+        return prepared.status;
     }
     base::Bytes& bytes = prepared.encoded.bytes;
     m_outbox.recipients().recordBytes(m_id, bytes);
@@ -356,9 +410,10 @@ void CommandRunner::operator()(const SendCommand& send) {
     } else {
         sendToNode(swim::SendBestEffort{send.node, std::move(bytes)});
     }
+    return {};
 }
 
-void CommandRunner::operator()(const BroadcastCommand& broadcast) {
+base::Status CommandRunner::execute(const BroadcastCommand& broadcast) {
     events::PreparedMessage prepared =
         prepareMemberMessage({.delivery = events::Delivery::Broadcast,
                               .payload = broadcast.payload,
@@ -366,22 +421,20 @@ void CommandRunner::operator()(const BroadcastCommand& broadcast) {
                               .envelope = *broadcast.envelope,
                               .contentType = broadcast.contentType});
     if (!prepared.status) {
-        reply(false, prepared.status.error());
-        return;
+        return prepared.status;
     }
     if (broadcast.wasSeen) {
         m_outbox.recipients().markAsSeen(broadcast.payload);
     }
-    sendBroadcast(events::Delivery::Broadcast, std::move(prepared.encoded));
+    return sendBroadcast(events::Delivery::Broadcast, std::move(prepared.encoded));
 }
 
-void CommandRunner::operator()(const UserEventCommand& event) {
+base::Status CommandRunner::execute(const UserEventCommand& event) {
     const std::set<diagnosis::Recipient> recipients = findRecipients();
     if (recipients.empty() && usesSerfProtocol(app().name())) {
         // Consul and plain Serf encode user events differently. Without a known peer, the right
         // encoding cannot be chosen.
-        reply(false, base::phrase("Cannot send: no other node is known."));
-        return;
+        return base::Error{base::phrase("Cannot send: no other node is known.")};
     }
     events::PreparedMessage prepared =
         prepareMemberMessage({.delivery = events::Delivery::UserEvent,
@@ -390,41 +443,38 @@ void CommandRunner::operator()(const UserEventCommand& event) {
                               .eventName = event.name,
                               .coalesce = event.coalesce});
     if (!prepared.status) {
-        reply(false, prepared.status.error());
-        return;
+        return prepared.status;
     }
     m_outbox.userEvents().recordSent(event.name, event.payload);
     if (const auto& envelope = prepared.event.envelope) {
         reportProgress(
             base::phrase("Encoded as a {0} event with ID {1}", envelope->product, envelope->id));
     }
-    sendBroadcast(events::Delivery::UserEvent, std::move(prepared.encoded));
+    return sendBroadcast(events::Delivery::UserEvent, std::move(prepared.encoded));
 }
 
-void CommandRunner::operator()(const QueryCommand& command) {
+base::Status CommandRunner::execute(const QueryCommand& command) {
     if (m_modes.supervisor()->isUdpBlocked()) {
-        reply(false, base::phrase("Cannot send: query responses use UDP, which is blocked "
-                                  "between this host and the cluster."));
-        return;
+        return base::Error{
+            base::phrase("Cannot send: query responses use UDP, which is blocked "
+                         "between this host and the cluster.")};
     }
-    base::Status status =
-        prepareMemberMessage({.delivery = events::Delivery::Query, .query = command.query}).status;
-    if (status) {
-        status = localNode().sendQuery(m_now, m_id, command.query);
+    const events::PreparedMessage prepared =
+        prepareMemberMessage({.delivery = events::Delivery::Query, .query = command.query});
+    if (!prepared.status) {
+        return prepared.status;
     }
-    if (!status) {
-        reply(false, status.error());
-    }
+    return localNode().sendQuery(m_now, m_id, command.query);
 }
 
-void CommandRunner::sendBroadcast(events::Delivery delivery, swim::Broadcast broadcast) {
+base::Status CommandRunner::sendBroadcast(events::Delivery delivery, swim::Broadcast broadcast) {
     m_outbox.recipients().trackGossip(
         describeGossipedMessage(node(), m_id, delivery, broadcast.bytes));
     if (m_modes.supervisor()->isUdpBlocked()) {
-        sendBroadcastOverTcp(broadcast, node().members());
-        return;
+        return sendBroadcastOverTcp(broadcast);
     }
     sendToNode(std::move(broadcast));
+    return {};
 }
 
 void CommandRunner::reportProgress(base::Phrase text) {
@@ -432,45 +482,46 @@ void CommandRunner::reportProgress(base::Phrase text) {
         swim::Event(swim::CommandResult{m_id, /*final=*/false, /*ok=*/true, std::move(text), {}}));
 }
 
-void CommandRunner::sendBroadcastOverTcp(const swim::Broadcast& broadcast,
-                                         const std::vector<swim::Member>& members) {
+base::Status CommandRunner::sendBroadcastOverTcp(const swim::Broadcast& broadcast) {
     std::vector<std::string> livePeers;
-    for (const swim::Member& item : members) {
+    for (const swim::Member& item : node().members()) {
         if (item.state == swim::State::Alive && item.name() != m_settings.get().name) {
             livePeers.emplace_back(item.name());
         }
     }
     if (livePeers.empty() || broadcast.relayedBy != swim::Broadcast::RelayedBy::All) {
-        reply(false, base::phrase("Cannot broadcast: UDP is blocked between this host and the "
-                                  "cluster. Send the message to a single node over TCP instead."));
-        return;
+        return base::Error{
+            base::phrase("Cannot broadcast: UDP is blocked between this host and the "
+                         "cluster. Send the message to a single node over TCP instead.")};
     }
-    const std::string& first = livePeers[m_environment.drawSeed() % livePeers.size()];
+    const std::string& relay = livePeers[m_environment.drawSeed() % livePeers.size()];
     reportProgress(
         base::phrase("UDP is blocked between this host and the cluster. Sending over TCP to {0}, "
                      "which will relay the broadcast.",
-                     first));
-    m_outbox.recipients().recordTcpRelay(m_id, first);
-    sendToNode(swim::SendReliable{first, broadcast.bytes});
+                     relay));
+    m_outbox.recipients().recordTcpRelay(m_id, relay);
+    sendToNode(swim::SendReliable{relay, broadcast.bytes});
+    return {};
 }
 
-void CommandRunner::operator()(const PingCommand& ping) {
+base::Status CommandRunner::execute(const PingCommand& ping) {
     if (!m_modes.localNode()) {
         if (m_settings.get().mode == AccessMode::ObserveTcp) {
-            reply(false, base::phrase("Cannot ping in TCP only mode. Run \"mode observe\" first."));
-        } else if (!ping.address.empty()) {
-            reply(false, base::phrase("Cannot ping an address without joining. Omit the address."));
-        } else {
-            m_monitor.submit(m_id, poller::PingMember{ping.node});
+            return base::Error{
+                base::phrase("Cannot ping in TCP only mode. Run \"mode observe\" first.")};
         }
-        return;
+        if (!ping.address.empty()) {
+            return base::Error{
+                base::phrase("Cannot ping an address without joining. Omit the address.")};
+        }
+        m_monitor.submit(m_id, poller::PingMember{ping.node});
+        return {};
     }
     swim::SendPing request{ping.node};
     if (!ping.address.empty()) {
         const auto to = base::parseIpPort(ping.address, {{}, kDefaultPort});
         if (!to) {
-            reply(false, to.error());
-            return;
+            return to.failure();
         }
         request.to = *to;
     } else if (node().table().find(ping.node) == swim::MemberTable::kNone) {
@@ -483,20 +534,23 @@ void CommandRunner::operator()(const PingCommand& ping) {
         }
     }
     sendToNode(std::move(request));
+    return {};
 }
 
-void CommandRunner::operator()(const SetMetaCommand& set) {
+base::Status CommandRunner::execute(const SetMetaCommand& set) {
     m_modes.editMetadata(m_now, m_id, set);
+    return {};
 }
 
-void CommandRunner::operator()(const SetTagsCommand& set) {
+base::Status CommandRunner::execute(const SetTagsCommand& set) {
     m_modes.editMetadata(m_now, m_id, set);
+    return {};
 }
 
-void CommandRunner::operator()(const HealthCommand&) {
+base::Status CommandRunner::execute(const HealthCommand&) {
     if (!m_modes.localNode()) {
-        reply(false, base::phrase("Cannot show the health score: the local node is not running"));
-        return;
+        return base::Error{
+            base::phrase("Cannot show the health score: the local node is not running")};
     }
     const std::uint32_t score = node().counters().health;
     const std::uint32_t maxScore = node().options().awarenessMaxMultiplier - 1;
@@ -504,149 +558,143 @@ void CommandRunner::operator()(const HealthCommand&) {
     metrics.id = m_id;
     m_outbox.report(metrics);
     if (score == 0) {
-        reply(true, base::phrase("Health score: 0 (healthy)"));
+        reportSuccess(base::phrase("Health score: 0 (healthy)"));
     } else {
-        reply(true, base::phrase("Health score: {0} of {1} (degraded: the local node is "
-                                 "missing acks and has increased its timeouts)",
-                                 score, maxScore));
+        reportSuccess(
+            base::phrase("Health score: {0} of {1} (degraded: the local node is "
+                         "missing acks and has increased its timeouts)",
+                         score, maxScore));
     }
+    return {};
 }
 
-void CommandRunner::operator()(const KeysCommand& keys) {
+base::Status CommandRunner::execute(const KeysCommand& keys) {
     if (keys.action == KeysCommand::Action::List) {
-        listKeys();
-        return;
+        reportSuccess(describeKeyring(m_settings.get().keys));
+        return {};
     }
     const bool wasInstalled = std::ranges::count(m_settings.get().keys, keys.key) > 0;
-    const base::Status status =
-        keyChanger().changeKeys(m_now, keys, m_modes.supervisor()->hasCluster());
+    base::Status status = keyChanger().changeKeys(m_now, keys, m_modes.supervisor()->hasCluster());
     if (!status) {
-        reply(false, base::phrase("Cannot change the keys: {0}", status.error().phrase()));
-    } else if (keys.action == KeysCommand::Action::Add) {
-        reply(true, base::phrase("Key added"));
+        return base::Error{base::phrase("Cannot change the keys: {0}", status.error().phrase()),
+                           status.failure().code};
+    }
+    if (keys.action == KeysCommand::Action::Add) {
+        reportSuccess(base::phrase("Key added"));
     } else if (keys.action == KeysCommand::Action::Use) {
-        reply(true, base::phrase("Primary key changed"));
+        reportSuccess(base::phrase("Primary key changed"));
     } else if (wasInstalled) {
-        reply(true, base::phrase("Key removed"));
+        reportSuccess(base::phrase("Key removed"));
     } else {
-        reply(true, base::phrase("The key was not in the keyring"));
+        reportSuccess(base::phrase("The key was not in the keyring"));
     }
+    return {};
 }
 
-void CommandRunner::operator()(const SetVerificationCommand& verify) {
+base::Status CommandRunner::execute(const SetVerificationCommand& verify) {
     keyChanger().setVerification(m_now, verify);
-    reply(true, swim::describeVerification(*makeSecurity(m_settings.get())));
+    reportSuccess(swim::describeVerification(*makeSecurity(m_settings.get())));
+    return {};
 }
 
-void CommandRunner::listKeys() {
-    if (m_settings.get().keys.empty()) {
-        reply(true, base::phrase("No keys installed. Traffic is not encrypted."));
-        return;
-    }
-    std::vector<base::Phrase> keys;
-    for (const base::Bytes& key : m_settings.get().keys) {
-        keys.push_back(base::verbatim(base::fingerprintKey(key)));
-    }
-    keys.front() = base::phrase("{0} (primary)", keys.front());
-    reply(true,
-          base::plural(keys.size(), "{0} key, with the fingerprint {1}",
-                       "{0} keys, with the fingerprints {1}", keys.size(), base::formatList(keys)));
-}
-
-void CommandRunner::operator()(const AcknowledgeCommand& command) {
+base::Status CommandRunner::execute(const AcknowledgeCommand& command) {
     const std::string& name = command.subject;
-    const bool ok = m_monitor.analyzer().acknowledge(m_now, name, command.acknowledged);
-    if (command.acknowledged) {
-        reply(
-            ok,
-            ok ? base::phrase("Acknowledged {0}", name)
-               : base::phrase(
-                     "Cannot acknowledge {0}: expected a dead node or the ID of an active incident",
-                     name));
-    } else {
-        reply(ok, ok ? base::phrase("Removed the acknowledgment for {0}", name)
-                     : base::phrase("Cannot undo: {0} is not acknowledged", name));
+    const bool isValid = m_monitor.analyzer().acknowledge(m_now, name, command.acknowledged);
+    if (!isValid && command.acknowledged) {
+        return base::Error{base::phrase(
+            "Cannot acknowledge {0}: expected a dead node or the ID of an active incident", name)};
     }
+    if (!isValid) {
+        return base::Error{base::phrase("Cannot undo: {0} is not acknowledged", name)};
+    }
+    if (command.acknowledged) {
+        reportSuccess(base::phrase("Acknowledged {0}", name));
+    } else {
+        reportSuccess(base::phrase("Removed the acknowledgment for {0}", name));
+    }
+    return {};
 }
 
-void CommandRunner::operator()(const ConnectivityCommand& measure) {
+base::Status CommandRunner::execute(const ConnectivityCommand& measure) {
     if (measure.confirmed) {
         m_isMeasurementConfirmed = true;
     }
     const std::size_t members = m_monitor.probes().liveCount();
     const bool isTcpOnly = m_settings.get().mode == AccessMode::ObserveTcp;
     if (isTcpOnly && !m_isMeasurementConfirmed && members > 1) {
-        reply(false,
-              base::phrase(
-                  "Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each "
-                  "other. Run \"connectivity --yes\" to measure anyway, or run \"mode observe\" to "
-                  "switch from Observe (TCP only) to Observe mode, which allows UDP.",
-                  events::connectivityPacketCount(members), members));
-        return;
+        return base::Error{base::phrase(
+            "Measuring connectivity sends {0} UDP packets to {1} nodes, which then ping each "
+            "other. Run \"connectivity --yes\" to measure anyway, or run \"mode observe\" to "
+            "switch from Observe (TCP only) to Observe mode, which allows UDP.",
+            events::connectivityPacketCount(members), members)};
     }
     m_monitor.submit(m_id, poller::MeasureConnectivity{});
+    return {};
 }
 
-void CommandRunner::operator()(const SetPollingCommand& set) {
+base::Status CommandRunner::execute(const SetPollingCommand& set) {
     if (set.interval && *set.interval <= base::Duration::zero()) {
-        reply(false, base::phrase("Invalid poll interval: expected a positive time"));
-        return;
+        return base::Error{base::phrase("Invalid poll interval: expected a positive time")};
     }
-    if (const base::Status status = checkRateLimit(set.rateLimit.value_or(kMinRateLimit));
-        !status) {
-        reply(false, status.error());
-        return;
+    if (base::Status status = checkRateLimit(set.rateLimit.value_or(kMinRateLimit)); !status) {
+        return status;
     }
     const events::PollingState state = m_monitor.configurePolling(m_now, set);
     if (state.isPaused) {
-        reply(true, base::phrase("Polling is paused"));
+        reportSuccess(base::phrase("Polling is paused"));
     } else {
-        reply(true, base::phrase("Polling every {0}, limited to {1} kB/s",
-                                 base::formatDuration(state.interval), state.rateLimit / 1000));
+        reportSuccess(base::phrase("Polling every {0}, limited to {1} kB/s",
+                                   base::formatDuration(state.interval), state.rateLimit / 1000));
     }
+    return {};
 }
 
-void CommandRunner::operator()(const ApproveCommand&) {
-    reply(false, base::phrase("No step is waiting for an approval"));
+base::Status CommandRunner::execute(const ApproveCommand&) {
+    return base::Error{base::phrase("No step is waiting for an approval")};
 }
 
-void CommandRunner::operator()(const WatchCommand& watch) {
+base::Status CommandRunner::execute(const WatchCommand& watch) {
     m_sampler.setEnabled(watch.localNode);
     const bool canUseUdp = m_modes.supervisor() ? !m_modes.supervisor()->isUdpBlocked()
                                                 : m_settings.get().mode == AccessMode::Observe;
-    if (canUseUdp && m_monitor.polls().isRunning() && !m_monitor.probes().arePingsStopped()) {
+    const bool isPinging = m_monitor.polls().isRunning() && !m_monitor.probes().arePingsStopped();
+    if (canUseUdp && isPinging) {
         m_monitor.poller().poller().pingFirst(m_now, watch.unmeasuredNodes);
         m_monitor.poller().transport().flush();
     }
+    return {};
 }
 
-void CommandRunner::operator()(const CaptureCommand& command) {
-    const base::Status status =
-        command.isEnabled ? m_peerCapture.start() : m_peerCapture.stop(m_now);
+base::Status CommandRunner::execute(const CaptureCommand& command) {
+    base::Status status = command.isEnabled ? m_peerCapture.start() : m_peerCapture.stop(m_now);
     if (!status) {
-        reply(false, status.error());
-    } else if (command.isEnabled) {
-        reply(true, base::phrase("Starting the capture"));
-    } else {
-        reply(true, base::phrase("Stopped the capture"));
+        return status;
     }
+    if (command.isEnabled) {
+        reportSuccess(base::phrase("Starting the capture"));
+    } else {
+        reportSuccess(base::phrase("Stopped the capture"));
+    }
+    return {};
 }
 
-void CommandRunner::operator()(const RefreshCommand&) {
+base::Status CommandRunner::execute(const RefreshCommand&) {
     m_monitor.submitInternal(poller::PollCluster{});
-    reply(true, base::phrase("Polling every node"));
+    reportSuccess(base::phrase("Polling every node"));
+    return {};
 }
 
-void CommandRunner::operator()(const poller::PollerCommand& command) {
+base::Status CommandRunner::execute(const poller::PollerCommand& command) {
     m_monitor.submit(m_id, command);
+    return {};
 }
 
 void CommandRunner::sendToNode(swim::Command command) {
     localNode().submit(m_now, m_id, std::move(command));
 }
 
-void CommandRunner::reply(bool ok, base::LocalizedText text) {
-    m_outbox.reply(m_id, ok, std::move(text));
+void CommandRunner::reportSuccess(base::LocalizedText text) {
+    m_outbox.reply(m_id, /*ok=*/true, std::move(text));
 }
 
 }  // namespace swimscope::session
