@@ -29,9 +29,8 @@ std::string reword(std::string text) {
     RewordingTable& table = rewordingTable();
     const std::lock_guard lock(table.mutex);
     for (const Rewording& row : table.rows) {
-        if (const std::size_t at = text.find(row.from); at != std::string::npos) {
-            text.replace(at, row.from.size(), row.to);
-            break;
+        if (row.from == text) {
+            return row.to;
         }
     }
     return text;

@@ -472,8 +472,10 @@ class TranslationRule(RuleTest):
 
     def test_cli_wording_without_a_template_is_rejected(self):
         rule, path = rules.cli_wordings, translations.CLI_WORDING
-        row = 'Row rows[] = {{"Set the key", "Set --key"}};'
+        row = 'Row rows[] = {{"Set the key.", "Set --key."}};'
         self.assertViolates(rules.cli_wordings, path, row + 'phrase("Set a key.");')
+        self.assertViolates(rule, path, row + 'phrase("Set the key. Retry.");')
+        self.assertViolates(rule, path, 'Row rows[] = {{"Key", "Key {0}"}}; phrase("Key");')
         self.assertPasses(rule, path, row + 'phrase("Set the key.");')
 
     def test_missing_context_is_rejected(self):

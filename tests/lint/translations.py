@@ -17,7 +17,7 @@ DECLARED_CONTEXT = re.compile(r"\bQ_DECLARE_TR_FUNCTIONS\((\w+)\)")
 GUI_TEXT = re.compile(rf"\b(?:tr|QT_TR_NOOP)\(\s*{LITERAL}")
 CONSOLE = "engine/cli/terminal/console.cpp"
 CLI_WORDING = "engine/options/cli_wording.cpp"
-CLI_WORDING_ROW = re.compile(rf"\{{\s*{LITERAL},\s*{STRING}")
+CLI_WORDING_ROW = re.compile(rf"\{{\s*{LITERAL},\s*{LITERAL}")
 QUOTED_COMMAND = re.compile(r'["“](?:kubectl )?[a-z]+ --[^"”]*["”]')
 OPTION = re.compile(r"(?<![a-z-])--[a-z]")
 # A template that is only a placeholder needs no translation.
@@ -73,15 +73,17 @@ def options_in_messages(tree):
 
 
 def cli_wordings(tree):
-    """Each row of CLI_WORDING replaces a part of an existing template."""
-    keys = [key for _, _, key, _ in engine_templates(tree)]
+    """Each row of CLI_WORDING replaces a whole existing template and keeps its placeholders."""
+    keys = {key for _, _, key, _ in engine_templates(tree)}
     for source in tree.engine():
         if str(source.path) != CLI_WORDING:
             continue
         for line, match in source.matches(CLI_WORDING_ROW, source.without_comments):
-            part = _joined(match[1])
-            if not any(part in key for key in keys):
-                yield Violation(source.path, line, f"no template contains: {part}")
+            key, text = _joined(match[1]), _joined(match[2])
+            if key not in keys:
+                yield Violation(source.path, line, f"no such template: {key}")
+            elif set(PLACEHOLDER.findall(text)) != set(PLACEHOLDER.findall(key)):
+                yield Violation(source.path, line, f"the placeholders differ: {text}")
 
 
 def gui_translations(tree):

@@ -115,18 +115,25 @@ TEST_F(CommandUsage, ErrorsGiveANextStep) {
 }
 
 TEST_F(CommandUsage, EngineTextsNameOnlyTheSettingsOfTheCommand) {
-    const base::Phrase key = base::phrase("Set the gossip key in the connection settings.");
+    const base::Phrase key = base::phrase(
+        "Set the gossip key in the connection settings. The cluster is partway through enabling "
+        "encryption.");
     const base::Phrase consent =
         base::phrase("Swimscope is observing until the risks are accepted.");
-    const base::Phrase watch = base::phrase("Run the same command for longer.");
+    const base::Phrase watch = base::phrase(
+        "Run the same command for longer. A fault that recurs then becomes a warning.");
     parse("send", {"--help"});
-    EXPECT_EQ(key.english(), "Set the gossip key with --key-file or --remote-key-file.");
+    EXPECT_EQ(key.english(),
+              "Set the gossip key with --key-file or --remote-key-file. The cluster is partway "
+              "through enabling encryption.");
     EXPECT_EQ(consent.english(), "To join despite these risks, add --force.");
     EXPECT_EQ(watch.english(), watch.key());
     parse("join", {"--help"});
     EXPECT_THAT(consent.english(), testing::HasSubstr("run \"accept\""));
     parse("status", {"--help"});
     EXPECT_THAT(watch.english(), testing::HasSubstr("--watch"));
+    const base::Phrase similar = base::phrase("Run the same command for longer.");
+    EXPECT_EQ(similar.english(), similar.key()) << "only a whole template is replaced";
     EXPECT_EQ(base::verbatim(watch.key()).english(), watch.key()) << "arguments are unchanged";
     base::setRewordings(options::selectRewordings(options::makeServiceVocabulary()));
     EXPECT_THAT(key.english(), testing::StartsWith("Set the gossip key with \"key_file\""));
