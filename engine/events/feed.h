@@ -62,6 +62,9 @@ struct CommandResult {
     bool ok = true;
     base::LocalizedText text{};
     std::optional<base::Duration> elapsed{};
+    /// True if the command failed with base::ErrorCode::Rejected. A metadata edit then succeeds if
+    /// it is repeated with a confirmation. Always false in a replay.
+    bool isRejected = false;
     /// The answers to session::MembersCommand, session::HealthCommand and poller::CheckEndpoint.
     /// Null for other commands, and if the command was refused.
     std::shared_ptr<const std::vector<swim::Member>> members{};

@@ -137,6 +137,7 @@ struct FeedBuilder::Visitor {
         result.ok = event.ok;
         result.text = std::move(event.text);
         result.elapsed = event.elapsed;
+        result.isRejected = event.cause.code == base::ErrorCode::Rejected;
         publish(std::move(result));
     }
 

@@ -21,13 +21,4 @@ inline base::Phrase describeMissingFields(const std::vector<std::string>& fields
         base::formatList(fields, kMaxNamedFields));
 }
 
-/// Returns the result of a metadata edit that adds `risks` and has not been confirmed.
-inline base::Phrase describeUnconfirmedEdit(const base::Phrase& risks) {
-    return base::phrase("Cannot change the metadata without confirmation. {0}", risks);
-}
-
-inline bool isUnconfirmedEdit(const base::Phrase& result) {
-    return std::string_view(result.key()) == describeUnconfirmedEdit({}).key();
-}
-
 }  // namespace swimscope::events

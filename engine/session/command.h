@@ -109,7 +109,7 @@ struct PingCommand {
 struct SetMetaCommand {
     base::Bytes meta;
     /// Consents to the risks that the edit adds to the plan. Without consent, such an edit fails
-    /// with events::describeUnconfirmedEdit() and changes nothing.
+    /// with base::ErrorCode::Rejected and changes nothing.
     bool confirmed = false;
 };
 /// Merges tags into those of the local node. A tag with an empty value is removed.

@@ -219,6 +219,11 @@ void map(Mapper& mapper, pb::CommandResult& pb, swim::CommandResult& value) {
     PB_OPTIONAL(elapsed, elapsed);
     PB_OPTIONAL_MESSAGE(coverage, coverage);
     PB_FIELD(is_close_timeout, isCloseTimeout);
+    if (mapper.isDecoding() && pb.is_rejected()) {
+        value.cause.code = base::ErrorCode::Rejected;
+    } else if (mapper.isEncoding() && mapper.isStream()) {
+        pb.set_is_rejected(value.cause.code == base::ErrorCode::Rejected);
+    }
 }
 
 void map(Mapper& mapper, pb::JournalEntry& pb, events::JournalEntry& value) {

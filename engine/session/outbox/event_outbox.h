@@ -53,6 +53,11 @@ public:
     void reply(swim::CommandId id, bool ok, base::LocalizedText text) {
         report(swim::Event(swim::CommandResult{id, /*final=*/true, ok, std::move(text), {}}));
     }
+    /// Reports the failure of a command with its code.
+    void fail(swim::CommandId id, const base::Error& error) {
+        report(swim::Event(swim::CommandResult{
+            .id = id, .ok = false, .text = error.text, .elapsed = {}, .cause = error}));
+    }
     void batchJoins(std::vector<swim::Member> members);
     /// Reports a routine event no later than the next flush().
     void defer(events::SessionEvent event);

@@ -10,7 +10,6 @@
 #include <chrono>
 #include <utility>
 
-#include "engine/events/join_risk_text.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -314,8 +313,7 @@ void NodeActions::handleResult(const events::CommandResult& result) {
             m_dialog->accept();
             return;
         }
-        m_dialog->showFailure(translateCapitalized(result.text.phrase()),
-                              events::isUnconfirmedEdit(result.text.phrase()));
+        m_dialog->showFailure(translateCapitalized(result.text.phrase()), result.isRejected);
     }
 }
 

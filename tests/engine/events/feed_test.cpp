@@ -257,6 +257,16 @@ TEST(FeedBuilder, ResultHasOnlyItsOwnAnswer) {
     EXPECT_TRUE(results.at(1).members);
 }
 
+TEST(FeedBuilder, ResultIsRejectedOnlyWithThatCode) {
+    const swim::CommandResult failed{1, true, false, {}, {}};
+    swim::CommandResult rejected = failed;
+    rejected.cause.code = base::ErrorCode::Rejected;
+    const auto results =
+        select<CommandResult>(test::FeedSource().convert({at(1s, failed), at(1s, rejected)}));
+    EXPECT_FALSE(results.at(0).isRejected);
+    EXPECT_TRUE(results.at(1).isRejected);
+}
+
 TEST(FeedQueue, WakesOncePerBatch) {
     int wakes = 0;
     FeedQueue queue(16, kBytes, [&] { ++wakes; });

@@ -495,6 +495,18 @@ TEST(SegmentCodec, StreamHasAllCountersOfTheLocalNode) {
     EXPECT_EQ(dumpFields(decodeAll(bytes).at(0)), dumpFields(entry));
 }
 
+TEST(SegmentCodec, StreamKeepsTheRejectionOfACommand) {
+    for (const auto code : {base::ErrorCode::Other, base::ErrorCode::Rejected}) {
+        swim::CommandResult result;
+        result.ok = false;
+        result.cause.code = code;
+        const Entry entry = makeEntry(SessionEvent(swim::Event(result)));
+        base::Bytes bytes;
+        SegmentEncoder(true, SegmentEncoder::Purpose::Stream).encode(entry, bytes);
+        EXPECT_EQ(dumpFields(decodeAll(bytes).at(0)), dumpFields(entry));
+    }
+}
+
 TEST(SegmentCodec, ReportsANewerVersion) {
     const base::Bytes header{0x0a, 2, 8, 5};
     base::BytesView bytes = header;

@@ -4,7 +4,6 @@
 
 #include "engine/app_protocols/display_tags.h"
 #include "engine/app_protocols/member_role.h"
-#include "engine/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "engine/swim/key_policy.h"
 
@@ -65,7 +64,9 @@ base::Status applyConsent(const RiskChange& change, bool isConfirmed, LiveSettin
         accepted.insert(risk.kind);
     }
     if (!change.gained.empty() && !isConfirmed) {
-        return base::Error{events::describeUnconfirmedEdit(text)};
+        return base::Error{
+            base::phrase("Cannot change the metadata without confirmation. {0}", text),
+            base::ErrorCode::Rejected};
     }
     for (const events::JoinRisk& risk : change.remaining) {
         if (isConfirmed && accepted.contains(risk.kind)) {

@@ -662,7 +662,7 @@ void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const M
     m_monitor.analyzer().evaluateIfChanged(now);
     auto edited = planMetadataEdit(m_config, currentFacts(), edit);
     if (!edited) {
-        m_outbox.reply(id, false, edited.error());
+        m_outbox.fail(id, edited.failure());
         return;
     }
     m_settings.setPayloadsAndConsent(*std::move(edited));

@@ -1,6 +1,5 @@
 // Checks that an edit of the local node passes the checks of a join, with or without a node.
 
-#include "engine/events/join_risk_text.h"
 #include "tests/engine/session/live/laptop.h"
 
 namespace swimscope::session {
@@ -56,7 +55,8 @@ TEST_P(NodeEdit, NeedsConfirmationForEachGainedRisk) {
     for (const char* meta : {R"({"grpc":"","port":0,})", R"({"grpc":"","port":"0"})",
                              R"({"grpc":""})", "grpc=a port=0", ""}) {
         const swim::CommandResult result = edit(meta);
-        EXPECT_TRUE(!result.ok && events::isUnconfirmedEdit(result.text.phrase())) << meta;
+        EXPECT_FALSE(result.ok) << meta;
+        EXPECT_EQ(result.cause.code, base::ErrorCode::Rejected) << meta;
     }
     endOutage();
     EXPECT_EQ(program.receivedMeta, Texts{kOwnMeta});
