@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "engine/base/bytes.h"
+#include "engine/session/settings/setting_table.h"
 
 namespace swimscope::options {
 
@@ -49,6 +50,17 @@ const CLI::Option* findNamedOption(const CLI::App& app, const std::string& messa
     }
     return app.get_option_no_throw(
         message.substr(start, message.find_first_of(": ", start) - start));
+}
+
+/// Returns true if `option` selects one of a few names, and its value is not among them.
+bool hasInvalidChoice(const CLI::Option& option) {
+    for (const session::Setting& setting : session::settingTable()) {
+        const std::vector<std::string>& choices = setting.codec.choices;
+        if (!choices.empty() && setting.optionName() == option.get_name()) {
+            return option.count() == 1 && std::ranges::count(choices, option.results()[0]) == 0;
+        }
+    }
+    return false;
 }
 
 }  // namespace
@@ -100,7 +112,7 @@ std::string formatUsageError(const CLI::App& app, const CommandHelp& help,
         return message;
     }
     // The description explains the choices, as in "use serf for Consul".
-    if (message.find(": expected one of ") != std::string::npos) {
+    if (hasInvalidChoice(*option)) {
         return message + ". " + option->get_description() + ".";
     }
     if (dynamic_cast<const CLI::ConversionError*>(&error)) {

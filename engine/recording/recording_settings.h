@@ -58,6 +58,8 @@ struct RecordingState {
     std::uint64_t sizeBytes = 0;
     /// Why the recording is in memory although the settings name a file or folder. Otherwise empty.
     base::Phrase error{};
+    /// True if `error` only states that another session saves the history of this cluster.
+    bool isSavedElsewhere = false;
     /// Increases with each commit that contains a change of a node.
     std::uint32_t changeCommits = 0;
 

@@ -422,7 +422,8 @@ void SessionWriter::openPersistent() {
         }
     }
     const bool isLocked = !opened && opened.failure().code == base::ErrorCode::Locked;
-    if (isLocked && m_settings.file.empty()) {
+    const bool isSavedElsewhere = isLocked && m_settings.file.empty();
+    if (isSavedElsewhere) {
         opened = storage::makeSharedHistoryError();
     }
     if (opened) {
@@ -433,6 +434,7 @@ void SessionWriter::openPersistent() {
     } else {
         openInMemory(opened.failure());
     }
+    m_state.isSavedElsewhere = isSavedElsewhere;
 }
 
 void SessionWriter::openInMemory(const base::Error& error) {
@@ -454,6 +456,7 @@ void SessionWriter::setError(const base::Error& error) {
         m_nextAttempt = m_now + kReopenInterval;
     }
     m_state.error = error.text.phrase();
+    m_state.isSavedElsewhere = false;
 }
 
 bool SessionWriter::setAside(const std::string& path, const base::Error& error) {

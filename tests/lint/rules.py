@@ -182,6 +182,15 @@ WRITTEN_DEVICE = re.compile(
     r"|create_symlink)\()[^;\n>]*/dev/(?!shm/)")
 
 # Concatenated so that this file does not violate the rule.
+# The English, template or phrase of a message, compared with that of a newly made one or searched.
+COMPARED_TEXT = re.compile(
+    r"[=!]=\s*[\w:]+\((?:[^;=&|{]|\{\})*\)(?:\.text)?\.(?:english|englishTemplate|phrase|key)\(\)"
+    r"|[=!]=\s*(?:base::)?(?:phrase|tr)\("
+    r"|\benglish\(\)(?:\s*[=!]=\s*\"|\.(?:find|starts_with|ends_with|contains)\(\s*\")")
+# These read stored entries, which have no other mark than their template.
+COMPARED_TEXT_EXCEPTIONS = {
+    "engine/diagnosis/findings/finding_tracker.cpp", "engine/products/raft/no_quorum.cpp",
+    "engine/events/journal_summarizer.cpp"}
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
 UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
@@ -441,6 +450,15 @@ def no_work_markers(tree):
             yield Violation(source.path, line, f"unfinished-work marker: {match[0]}")
 
 
+def no_decisions_by_text(tree):
+    """Text is only for people. Code decides by an error code or another typed value."""
+    for source in tree.engine() + tree.gui():
+        if str(source.path) in COMPARED_TEXT_EXCEPTIONS:
+            continue
+        for line, _ in source.matches(COMPARED_TEXT, source.without_comments):
+            yield Violation(source.path, line, "decide by a code, not by the text of a message")
+
+
 def plain_statements(tree):
     """A statement is not written as an expression."""
     for source in tree.sources:
@@ -647,4 +665,4 @@ RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
          options_in_messages, cli_wordings, security_tests, no_dense_statements, concise_advice,
-         one_file_writer, no_devices_as_test_output, no_stock_dialogs]
+         one_file_writer, no_devices_as_test_output, no_stock_dialogs, no_decisions_by_text]

@@ -278,6 +278,14 @@ class FileRules(RuleTest):
             self.assertViolates(rules.no_work_markers, "packaging/run", f"#!/bin/bash\n# {mark}\n")
         self.assertPasses(rules.no_work_markers, "engine/swim/a.cpp", "// All done.")
 
+    def test_decisions_by_text_are_rejected(self):
+        rule, path = rules.no_decisions_by_text, "engine/session/a.cpp"
+        for text in ("error == storage::makeLockedError(path).text.phrase()",
+                     "std::string_view(text.key()) == describeEdit({}).key()",
+                     'text != base::phrase("Locked")', 'text.english().starts_with("Cannot")'):
+            self.assertViolates(rules.no_decisions_by_text, path, f"return {text};")
+        self.assertPasses(rule, path, "return before.text == after.text && key == event.key();")
+
     def test_statements_are_not_written_as_expressions(self):
         for text in ["a ? f() : void();", "a ? void() : f();", "return Q_EMIT done();"]:
             self.assertViolates(rules.plain_statements, "gui/pages/a.cpp", text)

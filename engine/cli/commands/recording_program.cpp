@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/base/output_file.h"
 #include "engine/capture/pcap/pcap_reader.h"
 #include "engine/cli/commands/capture_program.h"
 #include "engine/cli/commands/subcommands.h"
@@ -18,7 +19,6 @@
 #include "engine/platform/terminal.h"
 #include "engine/recording/replayer.h"
 #include "engine/recording/report/report.h"
-#include "engine/recording/store/files.h"
 
 namespace swimscope::cli {
 
@@ -307,8 +307,9 @@ int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
     const auto source = openRecording(file);
     const base::Status done = source ? work(*source, output) : source.failure();
     if (!done) {
-        const bool isOtherFile =
-            done.error().phrase() == recording::storage::makeNotRecordingError(file).text.phrase();
+        const bool isOtherFile = !source &&
+                                 source.failure().code == base::ErrorCode::InvalidContent &&
+                                 !base::hasRecordingSignature(file);
         const char* advice =
             isOtherFile ? ". To create one, run: swimscope-node status ADDRESS --record NEW_FILE"
                         : "";

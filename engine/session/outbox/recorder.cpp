@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/recording/store/files.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -76,7 +75,7 @@ void Recorder::publish(recording::SessionWriter& writer) {
         return;
     }
     // The history is still being saved, so this is no warning.
-    if (m_state.error == recording::storage::makeSharedHistoryError().text.phrase()) {
+    if (m_state.isSavedElsewhere) {
         m_notices.push_back({Severity::Info, m_state.error});
         return;
     }

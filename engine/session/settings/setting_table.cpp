@@ -293,9 +293,16 @@ Codec bindAccessors(Format format, Get get, Set set) {
         set(settings, std::move(value));
         return base::Status();
     };
-    return {format.type, parse, [=](const LiveSettings& settings) {
-                return SettingValue{format.format(get(settings))};
-            }};
+    const auto print = [=](const LiveSettings& settings) {
+        return SettingValue{format.format(get(settings))};
+    };
+    Codec codec{.type = format.type, .parse = parse, .format = print};
+    if constexpr (requires { format.choices; }) {
+        for (const auto& choice : format.choices) {
+            codec.choices.push_back(choice.first);
+        }
+    }
+    return codec;
 }
 
 template <typename Value, typename Format>

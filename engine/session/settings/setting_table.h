@@ -87,6 +87,8 @@ struct Setting {
             parse;
         /// Returns the value as `parse` accepts it. Empty if an optional value is unset.
         std::function<SettingValue(const LiveSettings&)> format;
+        /// The valid texts, if the value is one of a few names.
+        std::vector<std::string> choices{};
     };
 
     /// The name in the service's file, a profile and the remote start, in snake_case.

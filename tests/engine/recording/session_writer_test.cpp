@@ -155,6 +155,7 @@ TEST_F(RecordedSession, SecondInstanceDoesNotNameAFileInTheHistoryFolder) {
 
     EXPECT_EQ(writer->state().error.english(),
               "Another Swimscope session is saving the history of this cluster.");
+    EXPECT_TRUE(writer->state().isSavedElsewhere);
 }
 
 TEST_F(RecordedSession, SecondInstanceTakesOverWhenTheFirstQuits) {

@@ -12,6 +12,7 @@
 
 #include "engine/base/text_file.h"
 #include "engine/cli/commands/poll_program.h"
+#include "engine/recording/store/database.h"
 #include "engine/recording/store/store_writer.h"
 #include "tests/engine/cli/json_lines.h"
 #include "tests/support/file_size_limit.h"
@@ -93,6 +94,30 @@ TEST_F(RecordingProgram, ReplayStatesGapsAndTheExtent) {
     EXPECT_EQ(replay({file, "--at", "+1h"}), 1);
     EXPECT_TRUE(has(errors, "the recording covers 1970-01-01 00:00:00 UTC to")) << errors;
     EXPECT_EQ(replay({file, "--at", "noon"}), options::kExitUsage);
+}
+
+TEST_F(RecordingProgram, ReplayAtADamagedTimeReportsTheDamage) {
+    recordTwoSessions();
+    using recording::storage::Database;
+    Database(file, Database::Access::Write, file)
+        .run("UPDATE segments SET data = x'00010203' WHERE id = 1");
+
+    EXPECT_EQ(replay({file, "--at", "+5s"}), 1);
+    EXPECT_TRUE(has(errors, "is damaged")) << errors;
+    EXPECT_FALSE(has(errors, "To create one")) << errors;
+    EXPECT_EQ(output, "");
+    EXPECT_EQ(replay({file, "--at", "-2s"}), 0) << "the second session is intact: " << errors;
+}
+
+TEST_F(RecordingProgram, AdvisesRecordingOnlyForAnotherKindOfFile) {
+    std::ofstream(file) << "These notes are not a database.";
+    EXPECT_EQ(replay({file}), 1);
+    EXPECT_TRUE(has(errors, "not a Swimscope recording. To create one, run")) << errors;
+    for (const std::string& other :
+         {folder + "/missing", std::string(SWIMSCOPE_VECTORS "/recording_v2.swimscope")}) {
+        EXPECT_EQ(replay({other}), 1);
+        EXPECT_FALSE(has(errors, "To create one")) << errors;
+    }
 }
 
 TEST_F(RecordingProgram, ReportCoversTheRequestedRange) {
