@@ -19,34 +19,55 @@ std::string text(const base::Bytes& bytes) {
     return std::string(base::asText(bytes));
 }
 
-TEST(Console, ParsesEveryCommand) {
+TEST(Console, ParsesCommandsWithoutArguments) {
     parseAs<session::MembersCommand>("members");
     parseAs<session::LeaveCommand>("  leave ");
     parseAs<session::HealthCommand>("health");
+    EXPECT_TRUE(std::holds_alternative<HelpRequest>(*parseConsoleLine("help")));
+    EXPECT_TRUE(std::holds_alternative<QuitRequest>(*parseConsoleLine("quit")));
+}
+
+TEST(Console, ParsesJoin) {
     EXPECT_EQ(parseAs<session::JoinCommand>("join a b/c:1").seeds,
               (std::vector<std::string>{"a", "b/c:1"}));
+}
+
+TEST(Console, ParsesPing) {
     EXPECT_EQ(parseAs<session::PingCommand>("ping n1").node, "n1");
     EXPECT_EQ(parseAs<session::PingCommand>("ping n1 10.0.0.1:9").address, "10.0.0.1:9");
+}
+
+TEST(Console, ParsesMeta) {
     EXPECT_EQ(text(parseAs<session::SetMetaCommand>("meta a  b").meta), "a  b");
     EXPECT_TRUE(parseAs<session::SetMetaCommand>("meta").meta.empty());
     EXPECT_TRUE(parseAs<session::SetMetaCommand>("meta --yes a").confirmed);
     EXPECT_EQ(text(parseAs<session::SetMetaCommand>("meta --yes a").meta), "a");
     EXPECT_FALSE(parseAs<session::SetMetaCommand>("meta a --yes").confirmed);
-    EXPECT_TRUE(parseAs<session::SetTagsCommand>("tag --yes a=1").confirmed);
+}
+
+TEST(Console, ParsesAcknowledge) {
     EXPECT_EQ(parseAs<session::AcknowledgeCommand>("acknowledge db-1").subject, "db-1");
     EXPECT_FALSE(parseAs<session::AcknowledgeCommand>("acknowledge --undo db-1").acknowledged);
+}
+
+TEST(Console, ParsesTag) {
+    EXPECT_TRUE(parseAs<session::SetTagsCommand>("tag --yes a=1").confirmed);
     EXPECT_EQ(parseAs<session::SetTagsCommand>("tag a=1 b= c=x=y").tags,
               (app_protocols::Tags{{"a", "1"}, {"b", ""}, {"c", "x=y"}}));
+}
+
+TEST(Console, ParsesEvent) {
     const session::UserEventCommand event =
         parseAs<session::UserEventCommand>("event deploy 1.2 now");
     EXPECT_EQ(event.name, "deploy");
     EXPECT_EQ(text(event.payload), "1.2 now");
     EXPECT_FALSE(event.coalesce);
     EXPECT_TRUE(parseAs<session::UserEventCommand>("event --coalesce deploy").coalesce);
+}
+
+TEST(Console, ParsesConnectivity) {
     EXPECT_FALSE(parseAs<session::ConnectivityCommand>("connectivity").confirmed);
     EXPECT_TRUE(parseAs<session::ConnectivityCommand>("connectivity --yes").confirmed);
-    EXPECT_TRUE(std::holds_alternative<HelpRequest>(*parseConsoleLine("help")));
-    EXPECT_TRUE(std::holds_alternative<QuitRequest>(*parseConsoleLine("quit")));
 }
 
 TEST(Console, ParsesQuery) {
