@@ -47,6 +47,13 @@ Color findStatusColor(ProcessState process, bool hasStatus) {
     return Color::Left;
 }
 
+/// Lines of text with the font in which they were measured.
+struct TextCard {
+    PictureLabels::Lines lines;
+    Font font;
+    Size size;
+};
+
 class PictureBuilder {
 public:
     PictureBuilder(const SceneLayout& layout, const Scene& scene, const Display& display,
@@ -93,18 +100,25 @@ private:
     using Lines = PictureLabels::Lines;
     using Item = Display::Item;
     static constexpr int kTextSize = 17;
+    static constexpr int kSmallTextSize = 14;
+    static constexpr Font kLabelFont{kTextSize, Font::Medium};
+    static constexpr Font kSmallLabelFont{kSmallTextSize, Font::Medium};
+    static constexpr Font kNoteFont{kTextSize, Font::Normal};
+    static constexpr Font kSmallNoteFont{kSmallTextSize, Font::Normal};
     static constexpr double kLineHeight = 26;
     static constexpr double kCardRadius = 6;
     static constexpr double kCardPadding = 20;
     /// The width of the column for the marks, as a share of the line height.
     static constexpr double kMarkColumn = 0.8;
 
-    double measure(const std::string& text) const { return m_options.measureText(text, m_font); }
+    double measure(const std::string& text, Font font) const {
+        return m_options.measureText(text, font);
+    }
 
     void add(Shape item) { m_picture.shapes.push_back(std::move(item)); }
 
-    void addText(const Rect& rect, const std::string& text, Color color) {
-        add(shape::Text{rect, text, color, m_font});
+    void addText(const Rect& rect, const std::string& text, Color color, Font font) {
+        add(shape::Text{rect, text, color, font});
     }
 
     bool isFree(const Rect& rect) const {
@@ -174,7 +188,6 @@ private:
     }
 
     void addLinks() {
-        m_font = {kTextSize, Font::Medium};
         for (const auto& [hosts, link] : m_scene.network.pairLinks()) {
             const std::string text = m_labels.summarizeLink(link);
             if (hosts.first > hosts.second || text.empty()) {
@@ -184,8 +197,9 @@ private:
             const Segment path = m_layout.findPath(hosts.first, hosts.second);
             const Segment outward{m_layout.center(), path.center()};
             const Point shift{0, std::copysign(2 * kLineHeight, outward.offset().y)};
-            addText(Rect::around(outward.pointAt(1.1) + shift, {measure(text), kLineHeight}), text,
-                    Color::Error);
+            const Size size{measure(text, kLabelFont), kLineHeight};
+            addText(Rect::around(outward.pointAt(1.1) + shift, size), text, Color::Error,
+                    kLabelFont);
         }
     }
 
@@ -288,11 +302,11 @@ private:
             visible.lostAt.reset();
         }
         const bool isMain = packet.id == m_scene.focus.front();
-        const Lines lines = m_labels.describePacket(visible);
+        const TextCard card = makeCard(m_labels.describePacket(visible), kTextSize);
         const Segment path = m_layout.findPath(packet.from, packet.to);
         // The label covers a shorter distance than the packet, so that it stays clear of the nodes.
         const double progress = 0.5 + (measureProgress(packet) - 0.5) / 2;
-        const Size size = measureCard(lines, kTextSize);
+        const Size size = card.size;
         std::vector<Point> centers;
         if (isLost(packet)) {
             const Point cross = m_picture.packets[packet.id].traveled.to;
@@ -337,19 +351,19 @@ private:
                 box = Rect::around(m_layout.center(), size);
             }
         }
-        addPacketBox(box, lines, packet);
+        addPacketBox(box, card, packet);
     }
 
     /// Adds a pill, or a card if the label has several lines.
-    void addPacketBox(const Rect& box, const Lines& lines, const Packet& packet) {
+    void addPacketBox(const Rect& box, const TextCard& card, const Packet& packet) {
         m_picture.packets[packet.id].rect = box;
         double radius = kCardRadius;
-        if (lines.size() == 1) {
+        if (card.lines.size() == 1) {
             radius = box.height / 2;
             add(shape::PacketPill{box, m_labels.classifyPacket(packet), isLost(packet)});
-            addText(box, lines.front().text, findHeaderColors(packet).text);
+            addText(box, card.lines.front().text, findHeaderColors(packet).text, card.font);
         } else {
-            addCard(box, lines, &packet);
+            addCard(box, card, &packet);
         }
         if (packet.id == m_options.selection.packet) {
             constexpr double kGap = 4;
@@ -383,19 +397,19 @@ private:
         }
     }
 
-    /// Also sets the font for addCard().
-    Size measureCard(const Lines& lines, int pixels) {
-        m_font = {pixels, Font::Medium};
+    TextCard makeCard(const Lines& lines, int pixels) const {
+        const Font font{pixels, Font::Medium};
         const double height = kLineHeight * pixels / kTextSize;
         double width = 0;
         for (const PictureLabels::Line& line : lines) {
-            width = std::max(width, measureMark(line, height) + measure(line.text));
+            width = std::max(width, measureMark(line, height) + measure(line.text, font));
         }
-        return {width + kCardPadding, height * static_cast<double>(lines.size())};
+        return {lines, font, {width + kCardPadding, height * static_cast<double>(lines.size())}};
     }
 
     /// Adds the card of a node, or of a packet, whose first line is a header.
-    void addCard(const Rect& box, const Lines& lines, const Packet* packet = nullptr) {
+    void addCard(const Rect& box, const TextCard& card, const Packet* packet = nullptr) {
+        const Lines& lines = card.lines;
         const double height = box.height / static_cast<double>(lines.size());
         Rect row{box.left, box.top, box.width, height};
         for (std::size_t i = 0; i < lines.size(); ++i, row.top += height) {
@@ -410,10 +424,10 @@ private:
             }
             addMark(row, lines[i]);
             // The text leaves the center only as far as its mark requires.
-            const double slack = row.width - kCardPadding - measure(lines[i].text);
+            const double slack = row.width - kCardPadding - measure(lines[i].text, card.font);
             const double indent = std::max(2 * measureMark(lines[i], height) - slack, 0.0);
             addText({row.left + indent, row.top + 1, row.width - indent, height - 2}, lines[i].text,
-                    colors.text);
+                    colors.text, card.font);
         }
         const Color outline = packet ? m_labels.classifyPacket(*packet) : Color::StrongBorder;
         add(shape::Box{box, Color::None, kCardRadius, outline, 1.5});
@@ -449,13 +463,13 @@ private:
         if (!m_subjectLine) {
             return;
         }
-        const Lines lines{*m_subjectLine};
-        const Rect box = placeSubjectCard(measureCard(lines, 15));
+        const TextCard card = makeCard({*m_subjectLine}, 15);
+        const Rect box = placeSubjectCard(card.size);
         // The leader line passes under everything else.
         const Segment leader{m_layout.position(m_labels.findSubject()), box.center()};
         m_picture.shapes.insert(m_picture.shapes.begin(),
                                 Shape{shape::Line{leader, Color::StrongBorder, 1.5}});
-        addCard(box, lines);
+        addCard(box, card);
     }
 
     /// The ring is at the node to which the actions apply, unless a packet is selected.
@@ -476,19 +490,16 @@ private:
             const std::string& name = node.name;
             const Rect rect = Rect::around(center, {1.6 * radius, radius});
             const int pixels = std::min(static_cast<int>(std::lround(0.75 * radius)), 20);
-            m_font = {pixels, Font::DemiBold};
-            m_font = {
-                std::clamp(static_cast<int>(pixels * 1.85 * radius / std::max(measure(name), 1.0)),
-                           7, pixels),
-                Font::DemiBold};
-            addText(rect, name, Color::Text);
+            const double width = std::max(measure(name, {pixels, Font::DemiBold}), 1.0);
+            const int fitting = static_cast<int>(pixels * 1.85 * radius / width);
+            addText(rect, name, Color::Text, {std::clamp(fitting, 7, pixels), Font::DemiBold});
         }
         if (const Lines lines = isCrowded ? Lines() : m_labels.describeNode(host); !lines.empty()) {
             const double room =
                 m_layout.maxValuesHeight() / (kLineHeight * static_cast<double>(lines.size()));
-            const Size size =
-                measureCard(lines, std::clamp(static_cast<int>(kTextSize * room), 6, kTextSize));
-            addCard(m_layout.placeValues(host, size), lines);
+            const TextCard card =
+                makeCard(lines, std::clamp(static_cast<int>(kTextSize * room), 6, kTextSize));
+            addCard(m_layout.placeValues(host, card.size), card);
         }
     }
 
@@ -523,8 +534,8 @@ private:
 
     /// In a crowded picture, adds nothing if the place already has a label.
     void addBesideNode(HostId host, const std::string& text, Color color) {
-        m_font = {m_labels.isCrowded() ? 14 : kTextSize, Font::Medium};
-        Rect rect = m_layout.placeStatus(host, {measure(text), 20});
+        const Font font = m_labels.isCrowded() ? kSmallLabelFont : kLabelFont;
+        Rect rect = m_layout.placeStatus(host, {measure(text, font), 20});
         if (m_labels.isCrowded()) {
             // The neighbors are close, so only the inside of the ring has room.
             const Point node = m_layout.position(host);
@@ -542,31 +553,30 @@ private:
         if (!m_labels.isCrowded() || isFree(rect)) {
             // Keeps the text legible where an arrow crosses it.
             add(shape::Box{.rect = rect, .fill = Color::Surface, .fillOpacity = 0.8});
-            addText(rect, text, color);
+            addText(rect, text, color, font);
         }
     }
 
     void addClusterText() {
-        m_font = {kTextSize, Font::Normal};
         double top = 4;
         for (const PictureLabels::Line& line : m_labels.describeCluster()) {
-            Rect rect{10, top, measure(line.text), kLineHeight - 2};
+            Rect rect{10, top, measure(line.text, kNoteFont), kLineHeight - 2};
             if (line.mark != PictureLabels::Mark::None) {
                 addMark(rect.translated({-7, 0}), line);
                 rect.left += 24;
             }
-            addText(rect, line.text, Color::SecondaryText);
+            addText(rect, line.text, Color::SecondaryText, kNoteFont);
             top += rect.height;
         }
     }
 
     void addSettings() {
         constexpr double kRowHeight = 19;
-        m_font = {14, Font::Normal};
         const std::vector<std::string> lines = m_labels.describeSettings();
         double top = m_layout.size().height - kRowHeight * static_cast<double>(lines.size()) - 2;
         for (const std::string& line : lines) {
-            addText({10, top, measure(line), kRowHeight}, line, Color::SecondaryText);
+            addText({10, top, measure(line, kSmallNoteFont), kRowHeight}, line,
+                    Color::SecondaryText, kSmallNoteFont);
             top += kRowHeight;
         }
     }
@@ -592,19 +602,18 @@ private:
         if (isAcked) {
             color = Color::Alive;
         }
-        m_font = {kTextSize, Font::Medium};
-        addText({bar.left, bar.top - 28, bar.width, 24}, text, color);
+        addText({bar.left, bar.top - 28, bar.width, 24}, text, color, kLabelFont);
         add(shape::Box{bar, Color::Border});
         add(shape::Box{{bar.left, bar.top, findX(m_options.now) - bar.left, bar.height}, color});
 
-        m_font = {14, Font::Normal};
         const auto addTick = [&](base::Instant time, const base::Phrase& name, double anchor) {
             const std::string label = m_options.translate(name);
             const double x = findX(time);
             add(shape::Line{{{x, bar.top - 2}, {x, bar.bottom() + 4}}, Color::SecondaryText, 2});
-            const Rect rect{x - anchor * measure(label), bar.bottom() + 5, measure(label), 18};
+            const Rect rect{x - anchor * measure(label, kSmallNoteFont), bar.bottom() + 5,
+                            measure(label, kSmallNoteFont), 18};
             if (isFree(rect)) {
-                addText(rect, label, Color::SecondaryText);
+                addText(rect, label, Color::SecondaryText, kSmallNoteFont);
             }
         };
         const auto formatOffset = [&probe](base::Instant time) {
@@ -621,7 +630,6 @@ private:
     const PictureOptions& m_options;
     const PictureLabels m_labels;
     const std::optional<PictureLabels::Line> m_subjectLine = m_labels.describeSubject();
-    Font m_font;
     Picture m_picture;
 };
 
