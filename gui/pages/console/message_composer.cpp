@@ -163,17 +163,17 @@ void MessageComposer::makeOptionsRow() {
 
 void MessageComposer::updateWrapping() {
     // Beside a document, the buttons would leave an empty column.
-    QLayout* buttonRow = m_fields->itemAt(m_editor->isDocument() ? 0 : 1)->layout();
+    QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
+    QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
     for (QPushButton* button : {m_showOptions, m_showSaved}) {
         if (buttonRow->indexOf(button) < 0) {
-            m_fields->itemAt(m_editor->isDocument() ? 1 : 0)->layout()->removeWidget(button);
-            buttonRow->addWidget(button);
-            buttonRow->setAlignment(button, Qt::AlignBottom | Qt::AlignRight);
+            otherRow->removeWidget(button);
+            buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);
         }
     }
     // QComboBox caches the minimum width of its first items.
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
-    const int addressWidth = m_fields->itemAt(0)->sizeHint().width();
+    const int addressWidth = m_addressRow->sizeHint().width();
     const int buttonWidth = m_showOptions->sizeHint().width() + m_showSaved->sizeHint().width();
     const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
     m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
@@ -187,18 +187,18 @@ void MessageComposer::makeForm() {
     m_showOptions->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_showOptions->setAccessibleName(tr("Format and options"));
     m_showOptions->setToolTip(m_showOptions->accessibleName());
-    QBoxLayout* address = makeRowLayout(
+    m_addressRow = makeRowLayout(
         nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
     // A broadcast has no field that would push the buttons of this row to the right.
-    address->addStretch();
-    address->setAlignment(Qt::AlignBottom);
-    QLayout* payload = makeRowLayout(
+    m_addressRow->addStretch();
+    m_addressRow->setAlignment(Qt::AlignBottom);
+    m_payloadRow = makeRowLayout(
         nullptr,
         {{m_editor, 1}, {m_showOptions, 0, Qt::AlignBottom}, {m_showSaved, 0, Qt::AlignBottom}},
         {.spacing = 8});
     m_form = makeWidget<QWidget>(this, QStringLiteral("composerForm"));
     m_form->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_fields = makeRowLayout(m_form, {address, {payload, 1}}, {.spacing = 8});
+    m_fields = makeRowLayout(m_form, {m_addressRow, {m_payloadRow, 1}}, {.spacing = 8});
     onWidgetEvents(*m_form, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
 }
 

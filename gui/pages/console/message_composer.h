@@ -152,8 +152,10 @@ private:
     bool m_isRecipientSuggested = false;
     QComboBox* m_delivery;
     QList<events::Delivery> m_listedDeliveries;
-    /// Contains the row of the recipients and the row of the payload.
+    /// Contains the two rows, side by side or one above the other.
     QBoxLayout* m_fields;
+    QBoxLayout* m_addressRow;
+    QBoxLayout* m_payloadRow;
     QWidget* m_options;
     QPushButton* m_showOptions;
     QPushButton* m_showSaved;
