@@ -39,21 +39,8 @@ QString labelRemedy(SendLock::Remedy remedy) {
     return {};
 }
 
-bool hasRecipientList(events::Delivery method) {
-    return isDirectDelivery(method) || method == events::Delivery::Query;
-}
-
-bool hasSerfName(events::Delivery method) {
-    return method == events::Delivery::UserEvent || method == events::Delivery::Query;
-}
-
 bool hasDraftInput(const MessageDraft& draft) {
     return !draft.message.payload.isEmpty() || !draft.message.name.isEmpty() || draft.payloadError;
-}
-
-/// Serf agents parse every user message as a Serf message.
-bool acceptsDirectMessages(const diagnosis::Recipient& peer) {
-    return peer.acceptsAnyPayload() || !peer.product->traits().usesSerfProtocol();
 }
 
 QStandardItem& addDeliveryItem(QComboBox& list, events::Delivery method, const QString& name,
@@ -215,7 +202,7 @@ void MessageComposer::makeSavedButton() {
         return saved;
     };
     const auto isOffered = [this](events::Delivery method) {
-        return offeredDeliveries().contains(method);
+        return m_policy.offeredDeliveries().contains(method);
     };
     m_savedMenu = new SavedMessageMenu({readDraft, isOffered, deliveryName}, this);
     m_showSaved = makeButton(this, QStringLiteral("savedMessagesButton"), nullptr,
@@ -275,7 +262,7 @@ void MessageComposer::makeSendButtons() {
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
-    m_applications = applications;
+    m_policy.applications = applications;
     m_recipients->setKnownNodes(names);
     selectOfferedDelivery(/*isReset=*/false);
     Q_EMIT conditionsChanged();
@@ -286,11 +273,7 @@ void MessageComposer::setNodeMatcher(NodeMatcher matcher) {
 }
 
 void MessageComposer::setTarget(const NodeName& node) {
-    if (!acceptsDirectMessages(m_applications.value(node))) {
-        setDelivery(events::Delivery::Query);
-    } else if (!hasRecipientList(delivery())) {
-        setDelivery(events::Delivery::Reliable);
-    }
+    setDelivery(m_policy.chooseDeliveryTo(node, delivery()));
     m_recipients->setRecipients({node});
 }
 
@@ -299,15 +282,11 @@ void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
         return;
     }
     m_recipients->clear();
-    if (!node || !m_applications.contains(*node)) {
-        return;
-    }
     // A selection must not cause an error message.
-    if (isDirectDelivery(delivery()) && !acceptsDirectMessages(m_applications.value(*node))) {
-        return;
+    if (node && m_policy.canSuggest(*node, delivery())) {
+        m_recipients->setRecipients({*node});
+        m_isRecipientSuggested = true;
     }
-    m_recipients->setRecipients({*node});
-    m_isRecipientSuggested = true;
 }
 
 void MessageComposer::setMessage(const OutgoingMessage& message) {
@@ -382,11 +361,12 @@ void MessageComposer::setLocks(const std::optional<SendLock>& direct,
 }
 
 void MessageComposer::setSendContext(const events::SendContext& context) {
-    if (context == m_context) {
+    if (context == m_policy.context) {
         return;
     }
-    const bool isOtherApplication = context.usesSerfProtocol() != m_context.usesSerfProtocol();
-    m_context = context;
+    const bool isOtherApplication =
+        context.usesSerfProtocol() != m_policy.context.usesSerfProtocol();
+    m_policy.context = context;
     selectOfferedDelivery(isOtherApplication);
     Q_EMIT conditionsChanged();
 }
@@ -400,11 +380,9 @@ events::Delivery MessageComposer::delivery() const {
 }
 
 void MessageComposer::setDelivery(events::Delivery method) {
-    if (method == events::Delivery::Broadcast && m_context.usesSerfProtocol()) {
-        method = events::Delivery::UserEvent;
-    }
+    method = m_policy.substitute(method);
     const QSignalBlocker blocker(m_delivery);
-    const QList<events::Delivery> offered = offeredDeliveries();
+    const QList<events::Delivery> offered = m_policy.offeredDeliveries();
     // The nodes can change while the list is open.
     if (m_listedDeliveries != offered) {
         m_listedDeliveries = offered;
@@ -426,38 +404,8 @@ void MessageComposer::setDelivery(events::Delivery method) {
     refresh();
 }
 
-QList<events::Delivery> MessageComposer::offeredDeliveries() const {
-    using events::Delivery;
-    if (!m_context.usesSerfProtocol()) {
-        return {Delivery::Reliable, Delivery::BestEffort, Delivery::Broadcast};
-    }
-    const auto acceptsEvents = [](const diagnosis::Recipient& peer) {
-        return bool(peer.checkUserEvent());
-    };
-    QList<Delivery> methods;
-    if (std::all_of(m_applications.begin(), m_applications.end(), acceptsEvents)) {
-        methods << Delivery::UserEvent;
-    }
-    methods << Delivery::Query;
-    if (std::any_of(m_applications.begin(), m_applications.end(), acceptsDirectMessages)) {
-        methods << Delivery::Reliable << Delivery::BestEffort;
-    }
-    return methods;
-}
-
-bool MessageComposer::canUseEnvelope() const {
-    return std::ranges::any_of(m_applications, &diagnosis::Recipient::isSwimscope);
-}
-
-bool MessageComposer::usesEnvelope() const {
-    const bool isDefault =
-        delivery() == events::Delivery::Broadcast &&
-        diagnosis::prefersEnvelope({m_applications.begin(), m_applications.end()});
-    return m_envelopeChoice.value_or(isDefault) && canUseEnvelope();
-}
-
 void MessageComposer::selectOfferedDelivery(bool isReset) {
-    const QList<events::Delivery> offered = offeredDeliveries();
+    const QList<events::Delivery> offered = m_policy.offeredDeliveries();
     // Another method could reach more nodes, as a user event does in place of a query.
     const bool hasDraft = hasDraftInput(draft()) || hasChosenRecipients();
     const bool needsDefault = isReset || !offered.contains(delivery());
@@ -468,10 +416,6 @@ bool MessageComposer::hasChosenRecipients() const {
     return !m_isRecipientSuggested && !m_recipients->isEmpty();
 }
 
-MessageDraft MessageComposer::toDraft(const OutgoingMessage& message) const {
-    return {message, {}, m_context, m_applications};
-}
-
 MessageDraft MessageComposer::draft() const {
     const std::optional<QByteArray> payload = m_editor->payload();
     OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery()};
@@ -480,13 +424,13 @@ MessageDraft MessageComposer::draft() const {
     if (hasSerfName(message.delivery)) {
         m_serfFields->store(message);
     } else {
-        message.envelope = usesEnvelope();
+        message.envelope = m_policy.usesEnvelope(message.delivery, m_envelopeChoice);
     }
     if (hasRecipientList(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
         message.nodes = isQuery && recipients.isAll ? NodeNames() : recipients.nodes;
     }
-    MessageDraft result = toDraft(message);
+    MessageDraft result = m_policy.toDraft(message);
     if (!payload) {
         result.payloadError = m_editor->inputError();
     }
@@ -504,7 +448,7 @@ QString MessageComposer::validationError() const {
 
 QString MessageComposer::checkMessage(const OutgoingMessage& message) const {
     const auto lock = findLock(message.delivery);
-    return lock ? lock->reason : toDraft(message).error();
+    return lock ? lock->reason : m_policy.toDraft(message).error();
 }
 
 void MessageComposer::send(const OutgoingMessage& message) {
@@ -585,10 +529,7 @@ bool MessageComposer::canSendToAllInstead(const MessageDraft& current) const {
     if (current.message.delivery != events::Delivery::Broadcast || !needsJoin) {
         return false;
     }
-    MessageDraft direct = current;
-    direct.message.delivery = events::Delivery::BestEffort;
-    direct.message.nodes = m_applications.keys();
-    return !direct.failsWith(base::ErrorCode::Rejected);
+    return m_policy.acceptsBestEffortToAll(current.message);
 }
 
 void MessageComposer::refreshLock(const MessageDraft& current) {
@@ -615,7 +556,7 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     m_serfFields->setVisible(isSerf);
     const QSignalBlocker blocker(m_envelope);
     m_envelope->setChecked(message.envelope);
-    m_envelope->setVisible(!isSerf && canUseEnvelope());
+    m_envelope->setVisible(!isSerf && m_policy.canUseEnvelope());
     m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
     if (isExpanded()) {
         // The row of options already names the format.

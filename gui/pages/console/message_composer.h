@@ -8,6 +8,7 @@
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
 #include "gui/models/connection/saved_messages.h"
+#include "gui/pages/console/delivery_policy.h"
 #include "gui/pages/console/recipient_field.h"
 
 class QBoxLayout;
@@ -35,9 +36,8 @@ struct SendLock {
 };
 
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
-/// sent, the form shows the reason before the user tries. The form enables only the delivery
-/// methods that a peer accepts. In a Serf cluster, user events and queries replace broadcasts. The
-/// focus goes to the first field that the message needs.
+/// sent, the form shows the reason before the user tries. DeliveryPolicy decides which delivery
+/// methods it offers. The focus goes to the first field that the message needs.
 ///
 /// The form is one row. It grows upward for an error, the options or a long payload, and wraps if
 /// the payload would be too narrow. While nothing can be sent, the reason replaces an empty draft.
@@ -122,17 +122,12 @@ private:
     events::Delivery delivery() const;
     /// Lists the offered methods and selects `method`, as a disabled item if it is not offered.
     void setDelivery(events::Delivery method);
-    /// Returns the methods that some peer accepts, starting with the application's usual one.
-    QList<events::Delivery> offeredDeliveries() const;
     static QString deliveryName(events::Delivery method);
     static QString describeDelivery(events::Delivery method);
-    bool canUseEnvelope() const;
-    bool usesEnvelope() const;
     /// Selects the first offered method if `isReset` is set or the selected one is not offered. A
     /// draft with input or with chosen recipients always keeps its method.
     void selectOfferedDelivery(bool isReset);
     bool hasChosenRecipients() const;
-    MessageDraft toDraft(const OutgoingMessage& message) const;
     MessageDraft draft() const;
     void sendDraft();
     /// Shows the previous (-1) or next (1) sent payload. Returns false if the key must move the
@@ -175,8 +170,7 @@ private:
     QPushButton* m_unlock;
     QPushButton* m_send;
 
-    events::SendContext m_context;
-    NodeApplicationMap m_applications;
+    DeliveryPolicy m_policy;
     std::optional<SendLock> m_directLock;
     std::optional<SendLock> m_gossipLock;
     /// The sent drafts without duplicates, oldest first. They are never saved.
