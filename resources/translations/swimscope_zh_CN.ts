@@ -10585,14 +10585,6 @@
             <translation>消息载荷</translation>
         </message>
         <message>
-            <source>Uses TCP. Send failures are reported.</source>
-            <translation>使用 TCP。发送失败时会报告。</translation>
-        </message>
-        <message>
-            <source>Uses UDP. Delivery is not confirmed.</source>
-            <translation>使用 UDP。不确认是否送达。</translation>
-        </message>
-        <message>
             <source>Send</source>
             <translation>发送</translation>
         </message>
@@ -10613,42 +10605,6 @@
             <translation>
                 <numerusform>发送到 %n 个节点</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>Reliable (TCP)</source>
-            <translation>可靠（TCP）</translation>
-        </message>
-        <message>
-            <source>Best effort (UDP)</source>
-            <translation>尽力而为（UDP）</translation>
-        </message>
-        <message>
-            <source>User event</source>
-            <translation>用户事件</translation>
-        </message>
-        <message>
-            <source>Broadcast (gossip)</source>
-            <translation>广播（gossip）</translation>
-        </message>
-        <message>
-            <source>Uses gossip. Relayed by all agents.</source>
-            <translation>使用 gossip，由所有 agent 转发。</translation>
-        </message>
-        <message>
-            <source>Query</source>
-            <translation>查询</translation>
-        </message>
-        <message>
-            <source>Uses gossip. Agents send acks and responses over UDP.</source>
-            <translation>使用 gossip。agent 通过 UDP 发送应答和响应。</translation>
-        </message>
-        <message>
-            <source>Uses gossip. Relayed only if the application re-queues the message.</source>
-            <translation>使用 gossip。仅当应用将消息重新入队时才会转发。</translation>
-        </message>
-        <message>
-            <source>Delivery method</source>
-            <translation>发送方式</translation>
         </message>
         <message>
             <source>Format and options</source>
@@ -10705,6 +10661,53 @@
         <message>
             <source>Options</source>
             <translation>选项</translation>
+        </message>
+    </context>
+    <context>
+        <name>DeliveryBox</name>
+        <message>
+            <source>Uses TCP. Send failures are reported.</source>
+            <translation>使用 TCP。发送失败时会报告。</translation>
+        </message>
+        <message>
+            <source>Uses UDP. Delivery is not confirmed.</source>
+            <translation>使用 UDP。不确认是否送达。</translation>
+        </message>
+        <message>
+            <source>Reliable (TCP)</source>
+            <translation>可靠（TCP）</translation>
+        </message>
+        <message>
+            <source>Best effort (UDP)</source>
+            <translation>尽力而为（UDP）</translation>
+        </message>
+        <message>
+            <source>User event</source>
+            <translation>用户事件</translation>
+        </message>
+        <message>
+            <source>Broadcast (gossip)</source>
+            <translation>广播（gossip）</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Relayed by all agents.</source>
+            <translation>使用 gossip，由所有 agent 转发。</translation>
+        </message>
+        <message>
+            <source>Query</source>
+            <translation>查询</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Agents send acks and responses over UDP.</source>
+            <translation>使用 gossip。agent 通过 UDP 发送应答和响应。</translation>
+        </message>
+        <message>
+            <source>Uses gossip. Relayed only if the application re-queues the message.</source>
+            <translation>使用 gossip。仅当应用将消息重新入队时才会转发。</translation>
+        </message>
+        <message>
+            <source>Delivery method</source>
+            <translation>发送方式</translation>
         </message>
         <message>
             <source>Not available: the agents parse every direct message as a Serf message.</source>

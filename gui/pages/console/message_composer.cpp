@@ -1,17 +1,16 @@
 #include "gui/pages/console/message_composer.h"
 
 #include <QCheckBox>
-#include <QComboBox>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QStandardItemModel>
 #include <algorithm>
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/pages/console/delivery_box.h"
 #include "gui/pages/console/payload_editor.h"
 #include "gui/pages/console/saved_message_menu.h"
 #include "gui/pages/console/serf_fields.h"
@@ -43,15 +42,6 @@ bool hasDraftInput(const MessageDraft& draft) {
     return !draft.message.payload.isEmpty() || !draft.message.name.isEmpty() || draft.payloadError;
 }
 
-QStandardItem& addDeliveryItem(QComboBox& list, events::Delivery method, const QString& name,
-                               const QString& toolTip) {
-    auto* item = new QStandardItem(name);
-    item->setData(static_cast<int>(method), Qt::UserRole);
-    item->setToolTip(toolTip);
-    qobject_cast<QStandardItemModel*>(list.model())->appendRow(item);
-    return *item;
-}
-
 }  // namespace
 
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
@@ -60,9 +50,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     // The wide layout must not prevent the window from shrinking to the narrow one.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_recipients = new RecipientField(this);
-    m_delivery = makeWidget<QComboBox>(this, QStringLiteral("delivery"));
-    m_delivery->setAccessibleName(tr("Delivery method"));
-    m_delivery->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_delivery = new DeliveryBox(this);
     m_serfFields = new SerfFields(this);
     m_editor = new PayloadEditor(this, QStringLiteral("payload"), tr("Message payload"));
     m_editor->useInlineLayout();
@@ -204,7 +192,7 @@ void MessageComposer::makeSavedButton() {
     const auto isOffered = [this](events::Delivery method) {
         return m_policy.offeredDeliveries().contains(method);
     };
-    m_savedMenu = new SavedMessageMenu({readDraft, isOffered, deliveryName}, this);
+    m_savedMenu = new SavedMessageMenu({readDraft, isOffered, DeliveryBox::deliveryName}, this);
     m_showSaved = makeButton(this, QStringLiteral("savedMessagesButton"), nullptr,
                              QStringLiteral("bookmark"));
     m_showSaved->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -376,31 +364,11 @@ std::optional<SendLock> MessageComposer::findLock(events::Delivery method) const
 }
 
 events::Delivery MessageComposer::delivery() const {
-    return static_cast<events::Delivery>(m_delivery->currentData().toInt());
+    return m_delivery->delivery();
 }
 
 void MessageComposer::setDelivery(events::Delivery method) {
-    method = m_policy.substitute(method);
-    const QSignalBlocker blocker(m_delivery);
-    const QList<events::Delivery> offered = m_policy.offeredDeliveries();
-    // The nodes can change while the list is open.
-    if (m_listedDeliveries != offered) {
-        m_listedDeliveries = offered;
-        m_delivery->clear();
-        for (const events::Delivery listed : offered) {
-            addDeliveryItem(*m_delivery, listed, deliveryName(listed), describeDelivery(listed));
-        }
-        if (!offered.contains(events::Delivery::Reliable)) {
-            addDeliveryItem(
-                *m_delivery, events::Delivery::Reliable, deliveryName(events::Delivery::Reliable),
-                tr("Not available: the agents parse every direct message as a Serf message."))
-                .setEnabled(false);
-        }
-    }
-    if (m_delivery->findData(static_cast<int>(method)) < 0) {
-        addDeliveryItem(*m_delivery, method, deliveryName(method), {}).setEnabled(false);
-    }
-    m_delivery->setCurrentIndex(m_delivery->findData(static_cast<int>(method)));
+    m_delivery->setDelivery(m_policy.substitute(method), m_policy.offeredDeliveries());
     refresh();
 }
 
@@ -508,7 +476,7 @@ void MessageComposer::refresh() {
     const MessageDraft current = draft();
     const events::Delivery method = current.message.delivery;
     const QString error = validationError();
-    m_delivery->setToolTip(describeDelivery(method));
+    m_delivery->setToolTip(DeliveryBox::describeDelivery(method));
     m_recipients->setVisible(hasRecipientList(method));
     m_serfFields->refresh(current);
     m_serfFields->nameField()->setVisible(hasSerfName(method));
@@ -603,7 +571,7 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
             tr("A broadcast is sent to a few nodes. It reaches the others only if the program "
                "relays it, and can arrive several times."));
     } else {
-        m_note->setText(describeDelivery(method));
+        m_note->setText(DeliveryBox::describeDelivery(method));
     }
     // In another cluster, a saved message loads without recipients, which is not an error either.
     const bool awaitsRecipients =
@@ -616,40 +584,6 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     m_size->setVisible(hasInput && !current.payloadError);
     const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);
     setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
-}
-
-QString MessageComposer::deliveryName(events::Delivery method) {
-    switch (method) {
-        case events::Delivery::Reliable:
-            return tr("Reliable (TCP)");
-        case events::Delivery::BestEffort:
-            return tr("Best effort (UDP)");
-        case events::Delivery::Broadcast:
-            return tr("Broadcast (gossip)");
-        case events::Delivery::UserEvent:
-            return tr("User event");
-        case events::Delivery::Query:
-        case events::Delivery::Response:
-            return tr("Query");
-    }
-    return {};
-}
-
-QString MessageComposer::describeDelivery(events::Delivery method) {
-    switch (method) {
-        case events::Delivery::Reliable:
-            return tr("Uses TCP. Send failures are reported.");
-        case events::Delivery::BestEffort:
-            return tr("Uses UDP. Delivery is not confirmed.");
-        case events::Delivery::Broadcast:
-            return tr("Uses gossip. Relayed only if the application re-queues the message.");
-        case events::Delivery::UserEvent:
-            return tr("Uses gossip. Relayed by all agents.");
-        case events::Delivery::Query:
-        case events::Delivery::Response:
-            return tr("Uses gossip. Agents send acks and responses over UDP.");
-    }
-    return {};
 }
 
 /// A focus proxy would make the form itself a stop in the tab order.

@@ -13,12 +13,12 @@
 
 class QBoxLayout;
 class QCheckBox;
-class QComboBox;
 class QLabel;
 class QPushButton;
 
 namespace swimscope::gui {
 
+class DeliveryBox;
 class PayloadEditor;
 class SavedMessageMenu;
 class SerfFields;
@@ -120,10 +120,7 @@ private:
     void refreshPlaceholder();
     void updateWrapping();
     events::Delivery delivery() const;
-    /// Lists the offered methods and selects `method`, as a disabled item if it is not offered.
     void setDelivery(events::Delivery method);
-    static QString deliveryName(events::Delivery method);
-    static QString describeDelivery(events::Delivery method);
     /// Selects the first offered method if `isReset` is set or the selected one is not offered. A
     /// draft with input or with chosen recipients always keeps its method.
     void selectOfferedDelivery(bool isReset);
@@ -145,8 +142,7 @@ private:
     QLabel* m_lockReason;
     RecipientField* m_recipients;
     bool m_isRecipientSuggested = false;
-    QComboBox* m_delivery;
-    QList<events::Delivery> m_listedDeliveries;
+    DeliveryBox* m_delivery;
     /// Contains the two rows, side by side or one above the other.
     QBoxLayout* m_fields;
     QBoxLayout* m_addressRow;
