@@ -22,7 +22,6 @@ namespace {
 
 /// In pixels at 100% zoom. The form wraps if less width remains for the payload.
 constexpr int kMinPayloadWidth = 160;
-constexpr qsizetype kMaxRecalledPayloads = 100;
 
 QString labelRemedy(SendLock::Remedy remedy) {
     switch (remedy) {
@@ -431,12 +430,7 @@ void MessageComposer::sendDraft() {
     }
     const OutgoingMessage message = draft().message;
     if (const auto& input = m_editor->input()) {
-        const SentDraft sent{message.name, *input};
-        m_history.removeAll(sent);
-        m_history << sent;
-        if (m_history.size() > kMaxRecalledPayloads) {
-            m_history.removeFirst();
-        }
+        m_history.add({message.name, *input});
     }
     if (hasRecipientList(message.delivery)) {
         m_isRecipientSuggested = false;
@@ -449,24 +443,27 @@ void MessageComposer::sendDraft() {
     send(message);
 }
 
-bool MessageComposer::recall(int step) {
+bool MessageComposer::recall(DraftHistory::Direction direction) {
     QPlainTextEdit& field = m_editor->textEdit();
+    QLineEdit& name = *m_serfFields->nameField();
     const auto& input = m_editor->input();
-    if (!input || field.textCursor().movePosition(step < 0 ? QTextCursor::Up : QTextCursor::Down)) {
+    const bool isOlder = direction == DraftHistory::Direction::Older;
+    // textCursor() returns a copy, so the visible cursor does not move.
+    const bool canMoveCursor =
+        field.textCursor().movePosition(isOlder ? QTextCursor::Up : QTextCursor::Down);
+    if (!input || canMoveCursor) {
         return false;
     }
-    const SentDraft shown{m_serfFields->nameField()->text(), *input};
-    const bool isEmpty = shown.name.isEmpty() && input->text.empty();
-    const qsizetype current = isEmpty ? m_history.size() : m_history.indexOf(shown);
-    const qsizetype next = current + step;
-    if (current < 0 || next < 0) {
+    const auto position = m_history.findNeighbor({name.text(), *input}, direction);
+    if (!position) {
         return false;
     }
-    m_serfFields->nameField()->setText(m_history.value(next).name);
-    if (next < m_history.size()) {
-        m_editor->setInput(m_history[next].payload);
+    if (const DraftHistory::Entry* entry = m_history.entryAt(*position)) {
+        name.setText(entry->name);
+        m_editor->setInput(entry->payload);
         field.moveCursor(QTextCursor::End);
     } else {
+        name.setText({});
         m_editor->clear();
     }
     return true;
@@ -607,9 +604,9 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     const Qt::KeyboardModifiers modifiers = press.modifiers() & ~Qt::KeypadModifier;
     const bool isInPayload = watched == &m_editor->textEdit();
     if (press.key() == Qt::Key_Up || press.key() == Qt::Key_Down) {
-        const int step = press.key() == Qt::Key_Up ? -1 : 1;
+        using Direction = DraftHistory::Direction;
         const bool canRecall = isInPayload && !modifiers && !isExpanded();
-        return canRecall && recall(step);
+        return canRecall && recall(press.key() == Qt::Key_Up ? Direction::Older : Direction::Newer);
     }
     if (press.key() != Qt::Key_Return && press.key() != Qt::Key_Enter) {
         return false;

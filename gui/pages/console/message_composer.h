@@ -4,11 +4,11 @@
 #include <QList>
 #include <optional>
 
-#include "engine/app_protocols/payload/payload_source.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/message_draft.h"
 #include "gui/models/connection/saved_messages.h"
 #include "gui/pages/console/delivery_policy.h"
+#include "gui/pages/console/draft_history.h"
 #include "gui/pages/console/recipient_field.h"
 
 class QBoxLayout;
@@ -95,14 +95,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct SentDraft {
-        /// Name of a user event or query.
-        QString name;
-        app_protocols::PayloadSource payload;
-
-        bool operator==(const SentDraft&) const = default;
-    };
-
     std::optional<SendLock> findLock(events::Delivery method) const;
     void makeNoteRow();
     void makeOptionsRow();
@@ -127,9 +119,9 @@ private:
     bool hasChosenRecipients() const;
     MessageDraft draft() const;
     void sendDraft();
-    /// Shows the previous (-1) or next (1) sent payload. Returns false if the key must move the
-    /// cursor instead, or if an edit would be lost.
-    bool recall(int step);
+    /// Shows a sent draft. Returns false if the key must move the cursor instead, or if an edit
+    /// would be lost.
+    bool recall(DraftHistory::Direction direction);
     void refresh();
     void refreshOptions(const OutgoingMessage& message);
     void refreshNote(const MessageDraft& current, const QString& error);
@@ -169,8 +161,7 @@ private:
     DeliveryPolicy m_policy;
     std::optional<SendLock> m_directLock;
     std::optional<SendLock> m_gossipLock;
-    /// The sent drafts without duplicates, oldest first. They are never saved.
-    QList<SentDraft> m_history;
+    DraftHistory m_history;
 };
 
 }  // namespace swimscope::gui
