@@ -80,6 +80,12 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
             field->installEventFilter(this);
         }
     }
+    connectFields();
+    setAccessibleName(tr("New message"));
+    selectOfferedDelivery(/*isReset=*/true);
+}
+
+void MessageComposer::connectFields() {
     connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
     connect(m_showOptions, &QPushButton::toggled, this, [this](bool isChecked) {
         m_editor->setExpanded(isChecked);
@@ -99,8 +105,6 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
         m_envelopeChoice = isChecked;
         refresh();
     });
-    setAccessibleName(tr("New message"));
-    selectOfferedDelivery(/*isReset=*/true);
 }
 
 void MessageComposer::makeNoteRow() {
@@ -535,50 +539,73 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
                                       : m_editor->viewName());
 }
 
-void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
-    const events::Delivery method = current.message.delivery;
-    const bool isLocked = findLock(method).has_value();
-    const bool hasInput = hasDraftInput(current);
-    // A draft that is only empty or locked is not an error of the user.
-    const bool isRejected = !isLocked && !error.isEmpty();
-    const bool isInputError =
-        isRejected && (hasInput || current.failsWith(base::ErrorCode::Rejected));
-    const bool showsError = isLocked || isInputError;
+QString MessageComposer::findWarning(const MessageDraft& current) const {
     QString warning = m_editor->describeResizedField();
     if (warning.isEmpty()) {
         warning = current.warning();
     }
-    if (hasRecipientList(method)) {
-        warning = QStringList{m_recipients->recipients().warning, warning}.join(u' ').trimmed();
+    if (hasRecipientList(current.message.delivery)) {
+        return QStringList{m_recipients->recipients().warning, warning}.join(u' ').trimmed();
     }
-    const bool hasNote = showsError || isExpanded() || !warning.isEmpty();
-    m_noteRow->setVisible(!m_form->isHidden() && hasNote);
-    if (showsError) {
-        m_note->setText(error);
-    } else if (!warning.isEmpty()) {
-        m_note->setText(warning);
-    } else if (m_editor->isGuess()) {
-        m_note->setText(tr("The format is a guess. Right-click to decode it in another way."));
-    } else if (method == events::Delivery::Broadcast && current.message.envelope) {
-        m_note->setText(tr("Swimscope nodes relay a broadcast that has the envelope."));
-    } else if (hasSerfName(method)) {
-        m_note->setText(SerfFields::describe(current));
-    } else if (method == events::Delivery::Broadcast) {
-        m_note->setText(
-            tr("A broadcast is sent to a few nodes. It reaches the others only if the program "
-               "relays it, and can arrive several times."));
-    } else {
-        m_note->setText(DeliveryBox::describeDelivery(method));
+    return warning;
+}
+
+QString MessageComposer::describeDraft(const MessageDraft& current) const {
+    const events::Delivery method = current.message.delivery;
+    if (m_editor->isGuess()) {
+        return tr("The format is a guess. Right-click to decode it in another way.");
     }
-    // In another cluster, a saved message loads without recipients, which is not an error either.
-    const bool awaitsRecipients =
-        current.message.wasSeen && hasRecipientList(method) && m_recipients->isEmpty();
-    const char* tone = !showsError && !warning.isEmpty() ? "warning" : "secondary";
-    setStyleProperty(*m_note, "tone",
-                     QLatin1String(isInputError && !awaitsRecipients ? "error" : tone));
+    if (hasSerfName(method)) {
+        return SerfFields::describe(current);
+    }
+    if (method != events::Delivery::Broadcast) {
+        return DeliveryBox::describeDelivery(method);
+    }
+    if (current.message.envelope) {
+        return tr("Swimscope nodes relay a broadcast that has the envelope.");
+    }
+    return tr(
+        "A broadcast is sent to a few nodes. It reaches the others only if the program "
+        "relays it, and can arrive several times.");
+}
+
+MessageComposer::Note MessageComposer::chooseNote(const MessageDraft& current,
+                                                  const QString& error) const {
+    const events::Delivery method = current.message.delivery;
+    // A draft that is only locked or empty is not an error of the user.
+    if (findLock(method)) {
+        return {Note::Kind::Lock, error};
+    }
+    if (!error.isEmpty() &&
+        (hasDraftInput(current) || current.failsWith(base::ErrorCode::Rejected))) {
+        return {Note::Kind::InputError, error};
+    }
+    if (const QString warning = findWarning(current); !warning.isEmpty()) {
+        return {Note::Kind::Warning, warning};
+    }
+    return {Note::Kind::Description, describeDraft(current)};
+}
+
+void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
+    const Note note = chooseNote(current, error);
+    const bool isInputError = note.kind == Note::Kind::InputError;
+    // In another cluster, a saved message loads without recipients, which is not the user's error.
+    const bool awaitsRecipients = current.message.wasSeen &&
+                                  hasRecipientList(current.message.delivery) &&
+                                  m_recipients->isEmpty();
+    const char* tone = "secondary";
+    if (isInputError && !awaitsRecipients) {
+        tone = "error";
+    } else if (note.kind == Note::Kind::Warning) {
+        tone = "warning";
+    }
+    const bool showsNote = note.kind != Note::Kind::Description || isExpanded();
+    m_noteRow->setVisible(showsNote && !m_form->isHidden());
+    m_note->setText(note.text);
+    setStyleProperty(*m_note, "tone", QLatin1String(tone));
     m_useBestEffort->setVisible(canSendToAllInstead(current));
     m_size->setText(current.sizeText());
-    m_size->setVisible(hasInput && !current.payloadError);
+    m_size->setVisible(hasDraftInput(current) && !current.payloadError);
     const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);
     setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
 }

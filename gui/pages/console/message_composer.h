@@ -95,7 +95,17 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// The line above the form.
+    struct Note {
+        /// In the order of precedence. Only the expanded editor shows a description.
+        enum class Kind { Lock, InputError, Warning, Description };
+
+        Kind kind;
+        QString text;
+    };
+
     std::optional<SendLock> findLock(events::Delivery method) const;
+    void connectFields();
     void makeNoteRow();
     void makeOptionsRow();
     void makeForm();
@@ -124,6 +134,10 @@ private:
     bool recall(DraftHistory::Direction direction);
     void refresh();
     void refreshOptions(const OutgoingMessage& message);
+    QString findWarning(const MessageDraft& current) const;
+    QString describeDraft(const MessageDraft& current) const;
+    /// `error` is the result of validationError().
+    Note chooseNote(const MessageDraft& current, const QString& error) const;
     void refreshNote(const MessageDraft& current, const QString& error);
     /// Returns true if only a join prevents the broadcast, and the nodes accept it directly.
     bool canSendToAllInstead(const MessageDraft& current) const;
