@@ -139,25 +139,6 @@ void MessageComposer::makeOptionsRow() {
                   {.spacing = 12});
 }
 
-void MessageComposer::updateWrapping() {
-    // Beside a document, the buttons would leave an empty column.
-    QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
-    QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
-    for (QPushButton* button : {m_showOptions, m_showSaved}) {
-        if (buttonRow->indexOf(button) < 0) {
-            otherRow->removeWidget(button);
-            buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);
-        }
-    }
-    // QComboBox caches the minimum width of its first items.
-    m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
-    const int addressWidth = m_addressRow->sizeHint().width();
-    const int buttonWidth = m_showOptions->sizeHint().width() + m_showSaved->sizeHint().width();
-    const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
-    m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
-                                                           : QBoxLayout::TopToBottom);
-}
-
 void MessageComposer::makeForm() {
     m_showOptions = makeButton(this, QStringLiteral("payloadOptionsButton"), nullptr,
                                QStringLiteral("settings"));
@@ -206,6 +187,17 @@ void MessageComposer::makeSavedButton() {
             &MessageComposer::loadSavedMessage);
 }
 
+void MessageComposer::makeSendButtons() {
+    m_unlock = makeButton(this, QStringLiteral("unlockButton"));
+    m_send = makeButton(this, QStringLiteral("sendButton"), "primary");
+    connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
+    connect(m_unlock, &QPushButton::clicked, this, [this] {
+        if (const auto lock = findLock(delivery())) {
+            Q_EMIT unlockRequested(lock->remedy);
+        }
+    });
+}
+
 void MessageComposer::loadSavedMessage(const SavedMessage& saved) {
     m_savedPayload = saved.message.payload;
     expandForPayload(saved.message.payload);
@@ -229,27 +221,6 @@ void MessageComposer::closeEditor() {
 
 bool MessageComposer::isExpanded() const {
     return m_showOptions->isChecked();
-}
-
-/// Omits the shortcut in a narrow field, where Qt would wrap and clip the placeholder.
-void MessageComposer::refreshPlaceholder() {
-    QPlainTextEdit& field = m_editor->textEdit();
-    const QString text =
-        isExpanded() ? tr("Payload (Ctrl+Enter sends)") : tr("Payload (Enter sends)");
-    const double available = field.contentsRect().width() - 2 * field.document()->documentMargin();
-    const bool fits = field.fontMetrics().horizontalAdvance(text) <= available;
-    field.setPlaceholderText(fits ? text : tr("Payload"));
-}
-
-void MessageComposer::makeSendButtons() {
-    m_unlock = makeButton(this, QStringLiteral("unlockButton"));
-    m_send = makeButton(this, QStringLiteral("sendButton"), "primary");
-    connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
-    connect(m_unlock, &QPushButton::clicked, this, [this] {
-        if (const auto lock = findLock(delivery())) {
-            Q_EMIT unlockRequested(lock->remedy);
-        }
-    });
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
@@ -608,6 +579,35 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     m_size->setVisible(hasDraftInput(current) && !current.payloadError);
     const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);
     setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
+}
+
+/// Omits the shortcut in a narrow field, where Qt would wrap and clip the placeholder.
+void MessageComposer::refreshPlaceholder() {
+    QPlainTextEdit& field = m_editor->textEdit();
+    const QString text =
+        isExpanded() ? tr("Payload (Ctrl+Enter sends)") : tr("Payload (Enter sends)");
+    const double available = field.contentsRect().width() - 2 * field.document()->documentMargin();
+    const bool fits = field.fontMetrics().horizontalAdvance(text) <= available;
+    field.setPlaceholderText(fits ? text : tr("Payload"));
+}
+
+void MessageComposer::updateWrapping() {
+    // Beside a document, the buttons would leave an empty column.
+    QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
+    QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
+    for (QPushButton* button : {m_showOptions, m_showSaved}) {
+        if (buttonRow->indexOf(button) < 0) {
+            otherRow->removeWidget(button);
+            buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);
+        }
+    }
+    // QComboBox caches the minimum width of its first items.
+    m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
+    const int addressWidth = m_addressRow->sizeHint().width();
+    const int buttonWidth = m_showOptions->sizeHint().width() + m_showSaved->sizeHint().width();
+    const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
+    m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
+                                                           : QBoxLayout::TopToBottom);
 }
 
 /// A focus proxy would make the form itself a stop in the tab order.

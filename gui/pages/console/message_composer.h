@@ -104,23 +104,22 @@ private:
         QString text;
     };
 
-    std::optional<SendLock> findLock(events::Delivery method) const;
     void connectFields();
     void makeNoteRow();
     void makeOptionsRow();
     void makeForm();
     void makeSavedButton();
+    void makeSendButtons();
+
     void loadSavedMessage(const SavedMessage& saved);
-    void expandForPayload(const QByteArray& payload);
+    bool isExpanded() const;
     /// Like setMessage(). If `entries` is set, it replaces the nodes of `message`.
     void replaceDraft(const OutgoingMessage& message,
                       const std::optional<QList<RecipientEntry>>& entries);
     /// Applies all of `message` except its payload.
     void setDestination(const OutgoingMessage& message);
-    void makeSendButtons();
-    bool isExpanded() const;
-    void refreshPlaceholder();
-    void updateWrapping();
+    void expandForPayload(const QByteArray& payload);
+    std::optional<SendLock> findLock(events::Delivery method) const;
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
     /// Selects the first offered method if `isReset` is set or the selected one is not offered. A
@@ -132,22 +131,25 @@ private:
     /// Shows a sent draft. Returns false if the key must move the cursor instead, or if an edit
     /// would be lost.
     bool recall(DraftHistory::Direction direction);
+
+    /// Updates all widgets from the draft, the policy and the locks.
     void refresh();
+    /// Returns true if only a join prevents the broadcast, and the nodes accept it directly.
+    bool canSendToAllInstead(const MessageDraft& current) const;
+    void refreshLock(const MessageDraft& current);
     void refreshOptions(const OutgoingMessage& message);
     QString findWarning(const MessageDraft& current) const;
     QString describeDraft(const MessageDraft& current) const;
     /// `error` is the result of validationError().
     Note chooseNote(const MessageDraft& current, const QString& error) const;
     void refreshNote(const MessageDraft& current, const QString& error);
-    /// Returns true if only a join prevents the broadcast, and the nodes accept it directly.
-    bool canSendToAllInstead(const MessageDraft& current) const;
-    void refreshLock(const MessageDraft& current);
+    void refreshPlaceholder();
+    void updateWrapping();
 
     /// Exactly one of these is visible.
     QWidget* m_form;
     QLabel* m_lockReason;
     RecipientField* m_recipients;
-    bool m_isRecipientSuggested = false;
     DeliveryBox* m_delivery;
     /// Contains the two rows, side by side or one above the other.
     QBoxLayout* m_fields;
@@ -157,12 +159,7 @@ private:
     QPushButton* m_showOptions;
     QPushButton* m_showSaved;
     SavedMessageMenu* m_savedMenu;
-    /// The payload of the saved message that was loaded last.
-    std::optional<QByteArray> m_savedPayload;
-    RecipientScope m_scope;
     QCheckBox* m_envelope;
-    /// Unset until the user or a loaded message has selected or cleared the envelope.
-    std::optional<bool> m_envelopeChoice;
     SerfFields* m_serfFields;
     PayloadEditor* m_editor;
     QWidget* m_noteRow;
@@ -175,6 +172,12 @@ private:
     DeliveryPolicy m_policy;
     std::optional<SendLock> m_directLock;
     std::optional<SendLock> m_gossipLock;
+    bool m_isRecipientSuggested = false;
+    /// The payload of the saved message that was loaded last.
+    std::optional<QByteArray> m_savedPayload;
+    RecipientScope m_scope;
+    /// Unset until the user or a loaded message has selected or cleared the envelope.
+    std::optional<bool> m_envelopeChoice;
     DraftHistory m_history;
 };
 
