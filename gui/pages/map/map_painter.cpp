@@ -49,6 +49,9 @@ QRectF growMapRect(const QRectF& rect, double margin) {
     return rect.adjusted(-margin, -margin, margin, margin);
 }
 
+/// Paints one scene, from back to front. MapLayout has placed all items, so this class decides only
+/// their appearance. Lengths are in pixels at 100% zoom. Each function sets the pen, the brush and
+/// the font that it needs. The opacity is set in paint(), paintRing() and paintCards().
 class MapPainter {
 public:
     MapPainter(QPainter& painter, const MapScene& scene)
@@ -59,28 +62,10 @@ public:
     }
 
     void paint() {
-        m_painter.setOpacity(m_scene.groupOpacity);
         if (isRing()) {
-            paintBands();
-            paintLinks();
-            paintBrokenLinks();
-            paintFirstCopies();
+            paintRing();
         } else {
-            for (const PlacedGroup& group : m_layout.groups) {
-                paintCard(group);
-            }
-        }
-        paintPartition();
-        for (const PlacedNode& placed : m_layout.nodes) {
-            const MapNode& node = m_map.nodes[placed.node];
-            m_painter.setOpacity(node.isFilteredOut ? kDimmedOpacity : 1);
-            if (isRing()) {
-                paintDisc(placed, node);
-                m_painter.setOpacity(m_painter.opacity() * m_scene.groupOpacity);
-                paintLabel(placed, node);
-            } else {
-                paintSquare(placed, node);
-            }
+            paintCards();
         }
         m_painter.setOpacity(1);
         if (m_layout.host) {
@@ -146,6 +131,43 @@ private:
         // Only the session's own message can have come from the host.
         if (route && (from || m_scene.message->isOutgoing())) {
             m_firstCopies << *route;
+        }
+    }
+
+    /// The discs move to their new groups, while everything else fades in.
+    void paintRing() {
+        m_painter.setOpacity(m_scene.groupOpacity);
+        paintBands();
+        paintLinks();
+        paintBrokenLinks();
+        for (const QLineF& route : std::as_const(m_firstCopies)) {
+            paintCopyArrow(route);
+        }
+        paintPartition();
+        for (const PlacedNode& placed : m_layout.nodes) {
+            const MapNode& node = m_map.nodes[placed.node];
+            const double opacity = node.isFilteredOut ? kDimmedOpacity : 1;
+            m_painter.setOpacity(opacity);
+            paintDisc(placed, node);
+            m_painter.setOpacity(opacity * m_scene.groupOpacity);
+            paintLabel(placed, node);
+        }
+    }
+
+    void paintCards() {
+        for (const PlacedGroup& placed : m_layout.groups) {
+            const bool isFilteredOut = std::ranges::all_of(
+                placed.group.nodes, [this](int node) { return m_map.nodes[node].isFilteredOut; });
+            m_painter.setOpacity(isFilteredOut ? kDimmedOpacity : 1);
+            paintCard(placed);
+        }
+        m_painter.setOpacity(1);
+        paintPartition();
+        for (const PlacedNode& placed : m_layout.nodes) {
+            const MapNode& node = m_map.nodes[placed.node];
+            m_painter.setOpacity(node.isFilteredOut ? kDimmedOpacity : 1);
+            paintSquare(placed, node);
+            paintSquareLabel(placed, node);
         }
     }
 
@@ -229,12 +251,6 @@ private:
             if (route && m_map.nodes[placed.node].losesPings) {
                 paintBrokenLink(m_painter, *route, {.color = m_colors.error, .crossPosition = 0.8});
             }
-        }
-    }
-
-    void paintFirstCopies() {
-        for (const QLineF& route : std::as_const(m_firstCopies)) {
-            paintCopyArrow(route);
         }
     }
 
@@ -373,11 +389,19 @@ private:
 
     /// The host is a screen instead of a disc, because it is not a node.
     void paintHost(const PlacedNode& host) {
-        const QRectF screen = makeRectAround(host.body.center() - QPointF(0, 2), {26, 18});
-        paintBox(screen, 3, m_colors.infoTint,
-                 QPen(m_colors.series1, 1.6, Qt::SolidLine, Qt::RoundCap));
-        m_painter.drawLine(screen.bottomLeft() + QPointF(-3, 4),
-                           screen.bottomRight() + QPointF(3, 4));
+        constexpr QSizeF kScreenSize{26, 18};
+        constexpr double kCornerRadius = 3;
+        constexpr double kStroke = 1.6;
+        // The base is a line below the screen, and is wider than the screen.
+        constexpr double kBaseGap = 4;
+        constexpr double kBaseOverhang = 3;
+        const QPen pen(m_colors.series1, kStroke, Qt::SolidLine, Qt::RoundCap);
+        const QRectF screen =
+            makeRectAround(host.body.center() - QPointF(0, kBaseGap / 2), kScreenSize);
+        paintBox(screen, kCornerRadius, m_colors.infoTint, pen);
+        m_painter.setPen(pen);
+        m_painter.drawLine(screen.bottomLeft() + QPointF(-kBaseOverhang, kBaseGap),
+                           screen.bottomRight() + QPointF(kBaseOverhang, kBaseGap));
         paintText(findLine(host.label, 0), m_scene.host.name, m_nameFont, m_colors.text);
         paintText(findLine(host.label, 1), m_scene.host.role, m_detailFont, m_colors.link);
     }
@@ -475,6 +499,9 @@ private:
         if (m_scene.selection.contains(node.name)) {
             paintBox(growMapRect(body, 1), radius, Qt::NoBrush, QPen(m_colors.focus, 2));
         }
+    }
+
+    void paintSquareLabel(const PlacedNode& placed, const MapNode& node) {
         if (placed.label.isEmpty()) {
             return;
         }
@@ -527,9 +554,6 @@ private:
     void paintCard(const PlacedGroup& placed) {
         constexpr double kSpacing = 8;
         const MapGroup& group = placed.group;
-        const bool isFilteredOut = std::ranges::all_of(
-            group.nodes, [this](int node) { return m_map.nodes[node].isFilteredOut; });
-        m_painter.setOpacity(isFilteredOut ? kDimmedOpacity : 1);
         const QString title = group.title.isEmpty() ? MapText::tr("Nodes") : group.title;
         paintText(placed.title, title, m_nameFont, m_colors.text, Qt::AlignLeft);
         const GroupCounts counts = countStates(group);
@@ -540,7 +564,6 @@ private:
         } else {
             paintSummary(placed, counts);
         }
-        m_painter.setOpacity(1);
     }
 
     void paintSummary(const PlacedGroup& placed, const GroupCounts& counts) {
