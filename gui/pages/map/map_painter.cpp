@@ -81,12 +81,15 @@ private:
     using GroupCounts = QList<std::pair<MemberState, int>>;
     static constexpr double kDimmedOpacity = 0.25;
     static constexpr QSizeF kBadge{14, 14};
+    static constexpr double kSelectionStroke = 2;
 
     bool isRing() const { return m_layout.form == MapLayout::Form::Ring; }
     bool isSelected(int node) const { return m_scene.selection.contains(m_map.nodes[node].name); }
     StateColors findColors(MemberState state) const {
         return stateColors(m_map.isStale ? MemberState::Unknown : state);
     }
+    static double findSquareCornerRadius(const QRectF& body) { return body.width() / 5; }
+    /// Returns line 0 or 1 of a text of two lines that is centered in `rect`.
     static QRectF findLine(const QRectF& rect, int line) {
         return {rect.left(), rect.center().y() + (line - 1) * kMapLineHeight, rect.width(),
                 kMapLineHeight};
@@ -172,17 +175,20 @@ private:
     }
 
     void paintBands() {
-        const QPen pen(withOpacity(m_colors.series1, 0.07), m_layout.bandWidth, Qt::SolidLine,
-                       Qt::RoundCap);
+        constexpr double kBandOpacity = 0.07;
+        constexpr double kTitleOpacity = 0.1;
+        const QPen pen(withOpacity(m_colors.series1, kBandOpacity), m_layout.bandWidth,
+                       Qt::SolidLine, Qt::RoundCap);
         for (const PlacedGroup& placed : m_layout.groups) {
             if (!m_map.partition) {
                 QPainterPath arc;
                 arc.addPolygon(placed.arc);
                 m_painter.strokePath(arc, pen);
-            } else if (findSide(placed.group.nodes.value(0, -1))) {
+            } else if (!placed.group.nodes.isEmpty() && findSide(placed.group.nodes.first())) {
                 paintRegion(placed.arc);
             }
-            paintBox(placed.title, placed.title.height() / 2, withOpacity(m_colors.series1, 0.1));
+            paintBox(placed.title, placed.title.height() / 2,
+                     withOpacity(m_colors.series1, kTitleOpacity));
             paintText(placed.title, placed.group.title, mapTagFont(), m_colors.text2);
         }
     }
@@ -197,7 +203,8 @@ private:
 
     /// Returns the side of the partition that has `node`, if there is one.
     std::optional<int> findSide(int node) const {
-        for (int side = 0; m_map.partition && side < m_map.partition->groupCount; ++side) {
+        const int sideCount = m_map.partition ? m_map.partition->groupCount : 0;
+        for (int side = 0; side < sideCount; ++side) {
             if (m_map.groups[side].nodes.contains(node)) {
                 return side;
             }
@@ -206,8 +213,11 @@ private:
     }
 
     bool isAcrossPartition(int node) const {
+        if (!m_map.localNode) {
+            return false;
+        }
         const std::optional<int> side = findSide(node);
-        const std::optional<int> localSide = findSide(m_map.localNode.value_or(-1));
+        const std::optional<int> localSide = findSide(*m_map.localNode);
         return side && localSide && side != localSide;
     }
 
@@ -220,19 +230,21 @@ private:
     /// All links of a large ring would fill it, so it has only those of the selected nodes.
     void paintLinks() {
         constexpr int kMaxMeshNodes = 16;
+        constexpr double kLinkOpacity = 0.17;
+        constexpr double kSelectedLinkOpacity = 0.6;
         const bool hasMesh = m_map.nodes.size() <= kMaxMeshNodes;
-        if (!hasMesh || m_map.links.isEmpty()) {
+        const bool needsOrbit = !hasMesh || m_map.links.isEmpty();
+        if (needsOrbit && m_map.nodes.size() > 2) {
             m_painter.setPen(QPen(m_colors.border, 1, Qt::DotLine));
             m_painter.setBrush(Qt::NoBrush);
-            if (m_map.nodes.size() > 2) {
-                m_painter.drawEllipse(m_layout.orbit);
-            }
+            m_painter.drawEllipse(m_layout.orbit);
         }
         for (const MapLink& link : m_map.links) {
             const bool isEmphasized = isSelected(link.from) || isSelected(link.to);
             if (hasMesh || isEmphasized) {
+                const double opacity = isEmphasized ? kSelectedLinkOpacity : kLinkOpacity;
                 // A cosmetic pen is several times faster than a scaled one.
-                m_painter.setPen(QPen(withOpacity(m_colors.series1, isEmphasized ? 0.6 : 0.17), 0));
+                m_painter.setPen(QPen(withOpacity(m_colors.series1, opacity), 0));
                 m_painter.drawLine(m_layout.findRoute(link.from, link.to).value_or(QLineF()));
             }
         }
@@ -240,6 +252,7 @@ private:
 
     void paintBrokenLinks() {
         using Arrows = BrokenLinkStyle::Arrows;
+        constexpr double kNearTarget = 0.8;
         for (const MapLink& link : m_map.brokenLinks) {
             if (const std::optional<QLineF> route = m_layout.findRoute(link.from, link.to)) {
                 paintBrokenLink(m_painter, *route,
@@ -249,92 +262,124 @@ private:
         for (const PlacedNode& placed : m_layout.nodes) {
             const std::optional<QLineF> route = m_layout.findRoute(m_map.localNode, placed.node);
             if (route && m_map.nodes[placed.node].losesPings) {
-                paintBrokenLink(m_painter, *route, {.color = m_colors.error, .crossPosition = 0.8});
+                paintBrokenLink(m_painter, *route,
+                                {.color = m_colors.error, .crossPosition = kNearTarget});
             }
         }
     }
 
+    /// paintArrow() scales the head with the width. To keep the head small, the shaft is painted
+    /// again with a wider pen.
     void paintCopyArrow(QLineF line) {
-        paintArrow(m_painter, line, m_messageColor, 0.5);
-        line.setLength(std::max(line.length() - 8, 1.0));
-        m_painter.setPen(QPen(m_messageColor, 1.75, Qt::SolidLine, Qt::RoundCap));
+        constexpr double kSmallHeadStroke = 0.5;
+        constexpr double kShaftInset = 8;
+        constexpr double kShaftStroke = 1.75;
+        paintArrow(m_painter, line, m_messageColor, kSmallHeadStroke);
+        line.setLength(std::max(line.length() - kShaftInset, 1.0));
+        m_painter.setPen(QPen(m_messageColor, kShaftStroke, Qt::SolidLine, Qt::RoundCap));
         m_painter.drawLine(line);
     }
 
+    /// Returns two lines.
+    static QString describePartition(const MapPartition& partition) {
+        if (partition.brokenLinks > 0) {
+            return MapText::tr("%1 of %2 tested\nlinks down")
+                .arg(partition.brokenLinks)
+                .arg(partition.testedLinks);
+        }
+        return MapText::tr("Partition:\n%1 groups").arg(partition.groupCount);
+    }
+
     void paintPartition() {
+        constexpr double kCutStroke = 1.5;
+        constexpr double kPadding = 3;
+        constexpr double kCornerRadius = 8;
         if (m_layout.cuts.isEmpty()) {
             return;
         }
-        m_painter.setPen(QPen(m_colors.error, 1.5, Qt::DashLine, Qt::RoundCap));
+        m_painter.setPen(QPen(m_colors.error, kCutStroke, Qt::DashLine, Qt::RoundCap));
         m_painter.drawLines(m_layout.cuts);
-        paintBox(m_layout.cutCaption.adjusted(0, -3, 0, 3), 8, m_colors.errorTint);
-        const MapPartition& partition = *m_map.partition;
-        QString text = MapText::tr("Partition:\n%1 groups").arg(partition.groupCount);
-        if (partition.brokenLinks > 0) {
-            text = MapText::tr("%1 of %2 tested\nlinks down")
-                       .arg(partition.brokenLinks)
-                       .arg(partition.testedLinks);
-        }
+        paintBox(m_layout.cutCaption.adjusted(0, -kPadding, 0, kPadding), kCornerRadius,
+                 m_colors.errorTint);
+        const QString text = describePartition(*m_map.partition);
         for (const int line : {0, 1}) {
             paintText(findLine(m_layout.cutCaption, line), text.section(u'\n', line, line),
                       m_detailFont, m_colors.error);
         }
     }
 
-    /// The area around the glyph shows the delivery of a selected message, or else the state.
+    /// From the center outward, a disc has a glyph, a rim, the suspicion timer and the selection.
     void paintDisc(const PlacedNode& placed, const MapNode& node) {
+        constexpr double kGlyphSidePerRadius = 0.9;
+        constexpr double kMinGlyphSide = 9;
+        constexpr double kTimerGap = 2;
+        constexpr double kSelectionGap = 3;
         const QRectF& body = placed.body;
         const double radius = body.width() / 2;
         const StateColors colors = findColors(node.state);
+        // The fill of a left or unknown node is too pale for a line.
         const QColor hue = colors.fill == colors.tint ? colors.outline : colors.fill;
-        paintBox(body, radius, m_colors.surface);
-        if (m_receipts.contains(node.name)) {
-            paintReceiptShape(m_painter, body, radius, m_receipts[node.name]);
-            paintBox(growMapRect(body, -radius * 0.36), radius, m_colors.surface);
-        } else {
-            const QColor ring = placed.node == m_map.localNode ? m_colors.series1 : hue;
-            paintBox(growMapRect(body, 1), radius + 1, withOpacity(ring, 0.16));
-            paintBox(growMapRect(body, -radius / 4), radius, m_colors.surface,
-                     QPen(ring, radius / 10));
-        }
-        const double glyphSide = std::max(radius * 0.9, 9.0);
+        paintRim(body, node, placed.node == m_map.localNode ? m_colors.series1 : hue);
+        const double glyphSide = std::max(radius * kGlyphSidePerRadius, kMinGlyphSide);
         paintGlyph(m_painter, makeRectAround(body.center(), {glyphSide, glyphSide}),
                    chooseGlyph(node), m_map.isStale);
-        double reach = radius + 3;
         if (node.timer) {
-            paintTimerRing(m_painter, body.center(), reach - 1, node.timer->share, hue);
-            reach += 3;
+            paintTimerRing(m_painter, body.center(), radius + kTimerGap, node.timer->share, hue);
         }
         if (isSelected(placed.node)) {
-            paintBox(growMapRect(body, reach - radius), reach, Qt::NoBrush,
-                     QPen(m_colors.focus, 2));
+            const double gap = node.timer ? 2 * kSelectionGap : kSelectionGap;
+            paintBox(growMapRect(body, gap), radius + gap, Qt::NoBrush,
+                     QPen(m_colors.focus, kSelectionStroke));
         }
-        paintReceiptBadge(growMapRect(body, -radius / 6), node);
+        paintReceiptBadge(body, node);
         paintInjectedFault(placed, node.injectedFault);
+    }
+
+    /// The rim shows the delivery of a selected message, or else has `color`.
+    void paintRim(const QRectF& body, const MapNode& node, const QColor& color) {
+        constexpr double kHaloOpacity = 0.16;
+        const double radius = body.width() / 2;
+        paintBox(body, radius, m_colors.surface);
+        if (m_receipts.contains(node.name)) {
+            const double rimWidth = radius * 0.36;
+            paintReceiptShape(m_painter, body, radius, m_receipts[node.name]);
+            paintBox(growMapRect(body, -rimWidth), radius, m_colors.surface);
+        } else {
+            const double haloWidth = radius / 4;
+            const double stroke = radius / 10;
+            paintBox(growMapRect(body, 1), radius + 1, withOpacity(color, kHaloOpacity));
+            paintBox(growMapRect(body, -haloWidth), radius, m_colors.surface, QPen(color, stroke));
+        }
     }
 
     /// The word shows the fault that the user has caused, whatever the cluster has detected.
     void paintInjectedFault(const PlacedNode& placed, const QString& fault) {
+        constexpr double kPadding = 5;
+        constexpr double kDrop = 2;
+        constexpr double kLabelGap = 3;
         if (fault.isEmpty()) {
             return;
         }
-        const QSizeF size(measureMapText(fault, mapTagFont()) + 10, kMapLineHeight);
-        QRectF tag = makeRectAround({placed.body.center().x(), placed.body.bottom() + 2}, size);
+        const QSizeF size(measureMapText(fault, mapTagFont()) + 2 * kPadding, kMapLineHeight);
+        QRectF tag = makeRectAround({placed.body.center().x(), placed.body.bottom() + kDrop}, size);
         // A long word extends away from the node's label.
         if (placed.alignment == Qt::AlignLeft) {
-            tag.moveRight(std::min(tag.right(), placed.label.left() - 3));
+            tag.moveRight(std::min(tag.right(), placed.label.left() - kLabelGap));
         } else {
-            tag.moveLeft(std::max(tag.left(), placed.label.right() + 3));
+            tag.moveLeft(std::max(tag.left(), placed.label.right() + kLabelGap));
         }
         paintBox(tag, size.height() / 2, m_colors.text);
         paintText(tag, fault, mapTagFont(), m_colors.surface);
     }
 
     void paintReceiptBadge(const QRectF& body, const MapNode& node) {
-        const QSizeF size = kBadge.boundedTo(body.size() * 0.75);
+        constexpr double kMaxShare = 0.75;
+        // A badge at the corner of `body` would be detached from the disc.
+        const QRectF inner = growMapRect(body, -body.width() / 12);
+        const QSizeF size = kBadge.boundedTo(inner.size() * kMaxShare);
         const Status receipt = m_receipts.value(node.name, Status::Unknown);
         if (receipt == Status::Confirmed || receipt == Status::Failed) {
-            const QRectF badge = makeRectAround(body.topRight(), size);
+            const QRectF badge = makeRectAround(inner.topRight(), size);
             paintBox(growMapRect(badge, 1), size.width(), m_colors.surface);
             paintReceiptGlyph(m_painter, growMapRect(badge, -1), receipt);
         }
@@ -359,6 +404,22 @@ private:
         return node.timer ? value : node.stateText;
     }
 
+    struct Detail {
+        QString text;
+        QColor color;
+    };
+
+    Detail chooseDetail(int index, double width) const {
+        const MapNode& node = m_map.nodes[index];
+        if (node.state != MemberState::Alive) {
+            return {describeNode(index, width), findColors(node.state).text};
+        }
+        if (index == m_map.localNode && node.stateText.isEmpty()) {
+            return {MapText::tr("local node"), m_colors.link};
+        }
+        return {describeNode(index, width), node.losesPings ? m_colors.error : m_colors.text2};
+    }
+
     /// In a label of one line, the detail follows the name if both fit.
     void paintLabel(const PlacedNode& placed, const MapNode& node) {
         constexpr double kSpacing = 5;
@@ -372,18 +433,9 @@ private:
         }
         paintText(nameRect, node.label(), m_nameFont,
                   node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
-        QString detail = describeNode(placed.node, detailRect.width());
-        QColor color = m_colors.text2;
-        if (node.state != MemberState::Alive) {
-            color = findColors(node.state).text;
-        } else if (placed.node == m_map.localNode && node.stateText.isEmpty()) {
-            detail = MapText::tr("local node");
-            color = m_colors.link;
-        } else if (node.losesPings) {
-            color = m_colors.error;
-        }
-        if (measureMapText(detail, m_detailFont) <= detailRect.width()) {
-            paintText(detailRect, detail, m_detailFont, color, placed.alignment);
+        const Detail detail = chooseDetail(placed.node, detailRect.width());
+        if (measureMapText(detail.text, m_detailFont) <= detailRect.width()) {
+            paintText(detailRect, detail.text, m_detailFont, detail.color, placed.alignment);
         }
     }
 
@@ -410,8 +462,10 @@ private:
     QRectF paintLegend(QRectF row) {
         constexpr double kMarkWidth = 12;
         constexpr double kArrowWidth = 22;
+        constexpr double kMarkGap = 6;
+        // Paints the text after a mark, and removes both from `row`.
         const auto paintEntry = [&](double markWidth, const QString& text) {
-            row.adjust(markWidth + 6, 0, 0, 0);
+            row.adjust(markWidth + kMarkGap, 0, 0, 0);
             paintText(row, text, m_detailFont, m_colors.text2, Qt::AlignLeft);
             row.adjust(measureMapText(text, m_detailFont) + kMapSideMargin, 0, 0, 0);
         };
@@ -466,9 +520,12 @@ private:
     }
 
     void paintSquareReceipt(const QRectF& body, const MapNode& node) {
-        const QRectF core =
-            makeRectAround(body.center(), body.size() * (node.isUnhealthy() ? 0.75 : 0.45));
-        paintReceiptShape(m_painter, growMapRect(body, -0.5), body.width() / 5,
+        // The share of the square that its state covers.
+        constexpr double kHealthyShare = 0.45;
+        constexpr double kUnhealthyShare = 0.75;
+        const double share = node.isUnhealthy() ? kUnhealthyShare : kHealthyShare;
+        const QRectF core = makeRectAround(body.center(), body.size() * share);
+        paintReceiptShape(m_painter, growMapRect(body, -0.5), findSquareCornerRadius(body),
                           m_receipts[node.name]);
         paintBox(growMapRect(core, 0.5), core.width(), m_colors.surface);
         paintGlyph(m_painter, core, chooseGlyph(node), m_map.isStale);
@@ -477,7 +534,7 @@ private:
     void paintSquare(const PlacedNode& placed, const MapNode& node) {
         constexpr double kAliveOpacity = 0.5;
         const QRectF& body = placed.body;
-        const double radius = body.width() / 5;
+        const double radius = findSquareCornerRadius(body);
         const QRectF mark = makeRectAround(body.center(), body.size().boundedTo(kBadge));
         const StateColors colors = findColors(node.state);
         if (m_receipts.contains(node.name) && m_layout.form == MapLayout::Form::Squares) {
@@ -487,7 +544,8 @@ private:
                 placed.label.isEmpty() && (node.hasFinding() || body.width() > mark.width());
             const QPen frame(colors.fill, node.hasFinding() ? 2 : 1);
             paintBox(body, radius, colors.tint, hasFrame ? frame : QPen(Qt::NoPen));
-            paintGlyph(m_painter, growMapRect(mark, -mark.width() / 12), severityGlyph(node.state),
+            const double inset = mark.width() / 12;
+            paintGlyph(m_painter, growMapRect(mark, -inset), severityGlyph(node.state),
                        m_map.isStale);
         } else if (node.hasFinding()) {
             paintBox(body, radius, severityColors(node.findingSeverity).tint);
@@ -496,8 +554,9 @@ private:
             paintBox(body, radius,
                      withOpacity(m_map.isStale ? colors.outline : colors.fill, kAliveOpacity));
         }
-        if (m_scene.selection.contains(node.name)) {
-            paintBox(growMapRect(body, 1), radius, Qt::NoBrush, QPen(m_colors.focus, 2));
+        if (isSelected(placed.node)) {
+            paintBox(growMapRect(body, 1), radius, Qt::NoBrush,
+                     QPen(m_colors.focus, kSelectionStroke));
         }
     }
 
@@ -526,6 +585,7 @@ private:
     /// Uses words if they fit, and otherwise as many glyphs with numbers as fit.
     void paintCounts(QRectF rect, const GroupCounts& counts) {
         constexpr double kGlyphSide = 11;
+        constexpr double kGlyphColumn = 16;
         constexpr double kSpacing = 4;
         QStringList parts;
         for (const auto& [state, count] : counts) {
@@ -539,13 +599,13 @@ private:
         }
         for (const auto& [state, count] : counts) {
             const QString number = TextFormat::number(count);
-            const double width = kMapLineHeight + measureMapText(number, m_detailFont);
+            const double width = kGlyphColumn + measureMapText(number, m_detailFont);
             if (width > rect.width()) {
                 return;
             }
             paintGlyph(m_painter, {rect.topLeft(), QSizeF(kGlyphSide, rect.height())},
                        severityGlyph(state), m_map.isStale);
-            paintText(rect.adjusted(kMapLineHeight - 1, 0, 0, 0), number, m_detailFont,
+            paintText(rect.adjusted(kGlyphColumn - 1, 0, 0, 0), number, m_detailFont,
                       findColors(state).text, Qt::AlignLeft);
             rect.setLeft(rect.left() + width + kSpacing);
         }
@@ -568,6 +628,8 @@ private:
 
     void paintSummary(const PlacedGroup& placed, const GroupCounts& counts) {
         constexpr double kMinSegment = 5;
+        constexpr double kSegmentGap = 1;
+        constexpr double kCornerRadius = 2;
         const double perNode =
             (placed.bar.width() - kMinSegment * static_cast<double>(counts.size())) /
             static_cast<double>(placed.group.nodes.size());
@@ -575,7 +637,7 @@ private:
         for (const auto& [state, count] : counts) {
             const StateColors colors = findColors(state);
             segment.setWidth(kMinSegment + perNode * count);
-            paintBox(segment.adjusted(0, 0, -1, 0), 2, colors.fill);
+            paintBox(segment.adjusted(0, 0, -kSegmentGap, 0), kCornerRadius, colors.fill);
             segment.moveLeft(segment.right());
         }
         paintCounts(placed.counts, counts);
@@ -620,13 +682,14 @@ PacketSprite::PacketSprite(MapPacket packet, const QLineF& route, double progres
     : m_packet(std::move(packet)) {
     constexpr double kFadeShare = 0.12;
     constexpr double kTrailLength = 30;
+    constexpr double kMaxInset = 0.25;
     m_opacity = std::min({progress / kFadeShare, (1 - progress) / kFadeShare, 1.0});
     const QSizeF size =
         m_packet.isDot() ? QSizeF(0, 0) : measurePacketPill(m_packet.label, mapTagFont());
     const double reach = size.width() / 2;
     const double length = std::max(route.length(), 1.0);
     // A pill stays between the two nodes, unless the route is too short for a visible movement.
-    const double inset = std::min(reach / length, 0.25);
+    const double inset = std::min(reach / length, kMaxInset);
     const double t = std::lerp(inset, 1 - inset, progress);
     m_pill = makeRectAround(route.pointAt(t), size);
     m_trail = {route.pointAt(std::max(t - (reach + kTrailLength) / length, 0.0)), m_pill.center()};
