@@ -11,6 +11,7 @@
 #include <QTableWidget>
 #include <QToolButton>
 
+#include "gui/models/common/text_format.h"
 #include "gui/widgets/style/style_sheet.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/test_program.h"
@@ -113,6 +114,26 @@ private Q_SLOTS:
         QCOMPARE(tooltipAt(*table.viewport(), inside), m_text);
         QCOMPARE(tooltipAt(*table.horizontalHeader()->viewport(), inside), m_text);
         QCOMPARE(findTruncatedText(table), QStringList());
+    }
+
+    void tooltipOfATruncatedCellShowsMarkupAsText_data() {
+        QTest::addColumn<QString>("cellTip");
+        QTest::newRow("no tooltip of its own") << QString();
+        QTest::newRow("plain tooltip") << QStringLiteral("alive");
+        QTest::newRow("tooltip with markup") << QStringLiteral("<i>rack</i>=r1");
+    }
+
+    /// A peer chooses its name, so the name must not format the tooltip or load an image.
+    void tooltipOfATruncatedCellShowsMarkupAsText() {
+        QFETCH(QString, cellTip);
+        const QString name = QStringLiteral("<b>db-1</b>&amp;<img src=x>");
+        QTableWidget table(1, 1);
+        table.setItem(0, 0, new QTableWidgetItem(name));
+        table.item(0, 0)->setToolTip(TextFormat::toolTip(cellTip));
+        table.setColumnWidth(0, 60);
+        table.show();
+        const QStringList lines = tooltipAt(*table.viewport(), {20, 8}).split('\n');
+        QCOMPARE(lines, cellTip.isEmpty() ? QStringList{name} : QStringList({name, cellTip}));
     }
 };
 
