@@ -333,6 +333,27 @@ TEST(Cluster, RestartAtANewAddressIsRefusedUntilTheOldEntryIsReaped) {
     EXPECT_EQ(seed->findMember("db").value().address(), after->address());
 }
 
+TEST(Cluster, LeaveOfARefusedNodeDoesNotRemoveItsNamesake) {
+    TestNode seed(TestNode::makeConfig("seed"), Timing::Lan);
+    TestNode owner(TestNode::makeConfig("db", {seed->address()}), Timing::Lan);
+    ASSERT_TRUE(dispatchUntil({&seed}, [&] { return seed.joined.size() == 2; }));
+    TestNode namesake(TestNode::makeConfig("db", {seed->address()}), Timing::Lan);
+    ASSERT_EQ(namesake->waitForJoin(2min).code, ErrorCode::NameTaken);
+    // The broadcast would share its packets with a leave message.
+    namesake->broadcast("last words");
+    ASSERT_TRUE(namesake->leave(2min).ok);
+    ASSERT_TRUE(dispatchUntil({&seed}, [&] { return !seed.messages.empty(); }));
+    EXPECT_TRUE(seed.departed.empty());
+    EXPECT_EQ(owner->metrics().refutations, 0U);
+}
+
+TEST(Cluster, DialsTheAddressOfASeedsHostName) {
+    const TestNode node("node", {"localhost:1"});
+    const OperationResult result = node->waitForJoin(2min);
+    EXPECT_EQ(result.code, ErrorCode::Unreachable);
+    EXPECT_NE(result.text.find("127.0.0.1:1"), std::string::npos) << result.text;
+}
+
 TEST(Cluster, RejoinsARestartedSeedOnlyWithAnInterval) {
     Config seedConfig = TestNode::makeConfig("seed");
     seedConfig.bind = test::closedAddress(1);

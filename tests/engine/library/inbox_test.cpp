@@ -33,6 +33,18 @@ std::vector<std::string> drainAsText(Inbox& inbox) {
     return all;
 }
 
+TEST(Inbox, KeepsTheLatestOfTooManyJoinStates) {
+    Inbox inbox;
+    inbox.put(Notice{NoticeLevel::Info, "kept"});
+    for (std::size_t i = 0; i < kMaxQueuedJoinStates; ++i) {
+        inbox.put(JoinStatus{JoinState::Alone, {}});
+    }
+    inbox.put(JoinStatus{JoinState::Joined, {}});
+    ASSERT_EQ(inbox.size(), 2U);
+    EXPECT_EQ(std::get<Notice>(inbox.next().value()).text, "kept");
+    EXPECT_EQ(std::get<JoinStatus>(inbox.next().value()).state, JoinState::Joined);
+}
+
 TEST(Inbox, DeliversInFifoOrder) {
     Inbox inbox;
     inbox.put(change(Kind::Join, "a"));
