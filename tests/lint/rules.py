@@ -186,11 +186,10 @@ WRITTEN_DEVICE = re.compile(
 COMPARED_TEXT = re.compile(
     r"[=!]=\s*[\w:]+\((?:[^;=&|{]|\{\})*\)(?:\.text)?\.(?:english|englishTemplate|phrase|key)\(\)"
     r"|[=!]=\s*(?:base::)?(?:phrase|tr)\("
-    r"|\benglish\(\)(?:\s*[=!]=\s*\"|\.(?:find|starts_with|ends_with|contains)\(\s*\")")
-# These read stored entries, which have no other mark than their template.
-COMPARED_TEXT_EXCEPTIONS = {
-    "engine/diagnosis/findings/finding_tracker.cpp", "engine/products/raft/no_quorum.cpp",
-    "engine/events/journal_summarizer.cpp"}
+    r"|[=!]=\s*[\w.>()-]*\benglish\(\)"
+    r"|\benglish\(\)(?:\s*[=!]=|\.(?:find|starts_with|ends_with|contains)\(\s*\")")
+# This reads stored entries, which have no other mark than their template.
+COMPARED_TEXT_EXCEPTIONS = {"engine/events/journal_summarizer.cpp"}
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
 UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
@@ -284,17 +283,6 @@ def collectors_only_add(tree):
                 and source.path != "engine/diagnosis/evidence/reconciliation.cpp"):
             for line, _ in source.matches(edit, source.code):
                 yield Violation(source.path, line, "change evidence only in reconcileEvidence()")
-
-
-def no_findings_by_text(tree):
-    """The diagnosis never compares or searches the English of a phrase."""
-    english = r"\b(?:english|englishTemplate)\(\)"
-    decision = re.compile(rf"{english}\s*(?:[=!]=|\.(?:find|contains|starts_with|ends_with)\b)"
-                          rf"|[=!]=\s*[\w.>()-]*{english}")
-    for source in tree.engine():
-        if source.layer in ("diagnosis", "products"):
-            for line, _ in source.matches(decision, source.code):
-                yield Violation(source.path, line, "decide by a field, not by the text")
 
 
 def full_include_paths(tree):
@@ -657,7 +645,7 @@ def _walked_names(source):
 
 
 RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the_feed,
-         no_causes_in_tracker, collectors_only_add, no_findings_by_text,
+         no_causes_in_tracker, collectors_only_add,
          full_include_paths, libraries, system_headers_in_platform,
          qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,

@@ -84,12 +84,6 @@ class IncludeRules(RuleTest):
         self.assertViolates(rules.no_causes_in_tracker, "engine/diagnosis/findings/finding_a.h", text)
         self.assertPasses(rules.no_causes_in_tracker, "engine/diagnosis/rules/a.cpp", text)
 
-    def test_no_findings_by_text(self):
-        for text in ["f(a.english() == b);\n", "f(b != a.text.english());\n",
-                     "a.english().starts_with(b);\n"]:
-            self.assertViolates(rules.no_findings_by_text, "engine/products/raft/a.cpp", text)
-        self.assertPasses(rules.no_findings_by_text, "engine/diagnosis/a.cpp", "f(a.english());\n")
-
     def test_collectors_only_add(self):
         folder = "engine/diagnosis/evidence/"
         for text in ["std::erase_if(evidence.symptoms, f);\n", "node.facts.remove(fact);\n",
@@ -282,6 +276,7 @@ class FileRules(RuleTest):
         rule, path = rules.no_decisions_by_text, "engine/session/a.cpp"
         for text in ("error == storage::makeLockedError(path).text.phrase()",
                      "std::string_view(text.key()) == describeEdit({}).key()",
+                     "a.english() == b", "b != a.text.english()",
                      'text != base::phrase("Locked")', 'text.english().starts_with("Cannot")'):
             self.assertViolates(rules.no_decisions_by_text, path, f"return {text};")
         self.assertPasses(rule, path, "return before.text == after.text && key == event.key();")
