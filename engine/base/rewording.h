@@ -4,12 +4,12 @@
 #include <vector>
 
 /// Adapts the English text of phrases to the running program. A template names a setting as the GUI
-/// does, and the CLI replaces that part with its option. Keys, recordings and translations are not
+/// does, and the CLI replaces the whole template. Keys, recordings and translations are not
 /// affected. All functions are thread-safe.
 namespace swimscope::base {
 
 struct Rewording {
-    /// A part of a template.
+    /// A whole template.
     std::string from;
     /// May contain only the placeholders of `from`.
     std::string to;
