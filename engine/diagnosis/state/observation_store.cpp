@@ -282,8 +282,8 @@ struct InputVisitor {
         const std::string name = std::exchange(store.self, {});
         store.localPort.reset();
         store.nameConflict = {};
-        store.matrix.removeObserver(ObserverKey(input.address));
-        store.matrix.removeObserver(ObserverKey(name));
+        store.removeView(ObserverKey(input.address));
+        store.removeView(ObserverKey(name));
         store.suspicions.removeSuspecter(store.matrix, name);
         const auto row = store.matrix.findMember(name);
         const poller::ViewRow* reported = row ? store.matrix.newestEntry(*row) : nullptr;
@@ -384,7 +384,8 @@ struct InputVisitor {
 /// Drops a member list whose sender is unknown if a known node responds at the same address, or if
 /// all live nodes in it respond under their names. A push/pull response does not name its sender,
 /// so one node's list can be stored under both an address and a name, and would then count twice.
-void dropDuplicateViews(ViewMatrix& matrix) {
+void dropDuplicateViews(ObservationStore& store) {
+    const ViewMatrix& matrix = store.matrix;
     std::set<base::Endpoint> named;
     std::vector<poller::MemberViewRef> unnamed;
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
@@ -403,7 +404,7 @@ void dropDuplicateViews(ViewMatrix& matrix) {
     for (const poller::MemberViewRef& view : unnamed) {
         const bool isSenderNamed = !named.empty() && std::ranges::none_of(view->rows, mayBeSender);
         if (isSenderNamed || named.contains(view->address)) {
-            matrix.removeObserver(ObserverKey(view->address));
+            store.removeView(ObserverKey(view->address));
         }
     }
 }
@@ -555,7 +556,7 @@ void ObservationStore::updateResponders(base::Instant now) {
             hasRespondingPeer = true;
         }
     }
-    dropDuplicateViews(matrix);
+    dropDuplicateViews(*this);
     const auto localColumn = self.empty() ? std::nullopt : matrix.findObserver(self);
     if (localColumn) {
         matrix.setResponding(*localColumn,

@@ -229,6 +229,25 @@ TEST(Analyzer, DropsUnidentifiedViewOnceAddressIsIdentified) {
     EXPECT_EQ(scenario.status().matrix.observers().size(), 3u);
 }
 
+TEST(Analyzer, DroppedUnidentifiedViewNoLongerVotesForAProduct) {
+    // A remaining vote would cause a tie, which one of the two products wins.
+    for (const bool isSerfNow : {false, true}) {
+        AnalyzerFixture scenario;
+        const auto poll = [&scenario](const std::string& observer, bool isSerf) {
+            ViewBuilder view(observer);
+            view.polledAddress("10.9.9.9:7946").alive("a").alive("b");
+            if (isSerf) {
+                view.state(app_protocols::encode(app_protocols::SerfPushPull{}));
+            }
+            scenario.wait(1s).feedView(view).status();
+        };
+        poll("", !isSerfNow);
+        poll("a", isSerfNow);
+        poll("a", isSerfNow);
+        EXPECT_EQ(scenario.analyzer().product().traits().usesSerfProtocol(), isSerfNow);
+    }
+}
+
 TEST(Analyzer, SurvivorIsNotReportedAsALoneNode) {
     AnalyzerFixture scenario;
     scenario.feed(NodeCountExpected{2});
