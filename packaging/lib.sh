@@ -39,7 +39,7 @@ full_test_packages=(
     iproute2 nftables fonts-noto-core doxygen man-db fish zsh weston qt6-wayland
     openssh-client libwrap0 'libwtmpdb0?' tcpdump
 )
-developer_packages=(clang clang-tidy libclang-rt-dev libbenchmark-dev)
+developer_packages=(clang clang-tidy libclang-rt-dev libbenchmark-dev gcovr)
 # Installing these packages would start a service, so unpack_peers only unpacks them.
 peer_packages=(serf prometheus 'promtool?' prometheus-alertmanager)
 
