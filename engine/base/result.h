@@ -49,7 +49,7 @@ struct Error {
     Error() = default;
     Error(LocalizedText description, ErrorCode cause = ErrorCode::Other)
         : text(std::move(description)), code(cause) {}
-    /// Deleted because it would drop the code. Forward a failure with `return result.failure();`.
+    /// Deleted, because `Error{result.error()}` would lose the error code. Use `result.failure()`.
     Error(const ErrorText&) = delete;
 
     ErrorText text;

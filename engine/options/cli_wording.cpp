@@ -13,7 +13,7 @@ struct CliWording {
     /// The whole template of a base::Phrase, which is its key, as in a translation. The lint checks
     /// that the template exists and that `to` has the same placeholders.
     std::string_view from;
-    /// The template in the CLI. Each "--option" stands for the command's name for that setting.
+    /// The CLI's text. Each "--option" in it is replaced with the running command's option name.
     std::string_view to;
     /// True if `to` names a console command or one of its options.
     bool needsConsole = false;

@@ -77,7 +77,7 @@ RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evi
     }
     const std::string& announced = site.pool->summary.announcedLeader;
     if (isAnswerSuperseded(snapshot.now(), site, announcedAt)) {
-        // Only an answer ends a reported outage, so the leader is unknown until then.
+        // During a reported outage, only an API response can confirm the announced leader.
         const bool isOutageReported = site.outage != Site::Outage::None && !raft.isPending;
         if (!isOutageReported && site.isResponding(announced)) {
             raft.leader = announced;

@@ -97,7 +97,7 @@ protected:
 private:
     /// The line above the form.
     struct Note {
-        /// In the order of precedence. Only the expanded editor shows a description.
+        /// The first kind that applies is shown. A Description needs the expanded editor.
         enum class Kind { Lock, InputError, Warning, Description };
 
         Kind kind;
