@@ -104,6 +104,13 @@ TEST(Keyring, ErrorDoesNotRevealKey) {
     EXPECT_EQ(status.error().find("secret"), std::string::npos);
 }
 
+TEST(Keyring, CreateFailsIfAnyKeyHasAnInvalidLength) {
+    const std::vector keys{testKey('A'), base::Bytes(17, 'x')};
+    EXPECT_TRUE(Keyring::create(std::span(keys).first(1), keys[0]));
+    EXPECT_FALSE(Keyring::create(std::span(keys).first(1), keys[1]));
+    EXPECT_FALSE(Keyring::create(keys, keys[0]));
+}
+
 TEST(Keyring, EmptyKeyringHasNoPrimary) {
     EXPECT_TRUE(Keyring().empty());
     EXPECT_TRUE(Keyring().primary().empty());

@@ -5,6 +5,7 @@
 #include "engine/wire/limits.h"
 #include "engine/wire/stream_codec.h"
 #include "tests/support/securities.h"
+#include "tests/support/vectors.h"
 
 namespace swimscope::wire {
 namespace {
@@ -58,6 +59,27 @@ TEST(PushPullReader, ReadsCompleteMessageWithAllLayers) {
             EXPECT_EQ(base::asText(reader.userState()), "some state");
             EXPECT_TRUE(reader.isUserStateComplete());
         }
+    }
+}
+
+TEST(PushPullReader, InflatesTruncatedDataOnlyIfItsFieldsAreValidAndDeclareLzw) {
+    const base::Bytes original = encodeStream(bigPushPull(), Security{}, /*compress=*/true, {});
+    const std::size_t expected = countCompleteNodes(original, original.size() - 100);
+    ASSERT_GT(expected, 0u);
+    const std::string_view bytes = base::asText(original);
+    const std::string buffer(bytes.substr(bytes.find("Buf") - 1));
+    const struct {
+        const char* fields;
+        std::size_t nodes;
+    } cases[] = {{"0983a4416c676f00a14e920102", expected},  // Algo: 0, N: [1, 2]
+                 {"0982a4416c676f01", 0},                   // Algo: 1
+                 {"0982a4416c676fa130", 0},                 // Algo: "0"
+                 {"098207a14e", 0},                         // 7: "N"
+                 {"0982a14edc7fff", 0}};                    // N: an array that does not end
+    for (const auto& entry : cases) {
+        base::Bytes stream = test::hexBytes(entry.fields);
+        stream.insert(stream.end(), buffer.begin(), buffer.end());
+        EXPECT_EQ(countCompleteNodes(stream, stream.size() - 100), entry.nodes) << entry.fields;
     }
 }
 

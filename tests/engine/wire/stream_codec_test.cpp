@@ -325,6 +325,22 @@ TEST(StreamCodec, RejectsPushPullWithFewerNodesThanDeclared) {
     }
 }
 
+TEST(StreamCodec, RejectsPushPullWithLessUserStateThanDeclared) {
+    base::Bytes message =
+        encodePushPull(/*join=*/false, std::vector<PushNodeState>(1), base::asBytes("state"));
+    message.pop_back();
+    const Security none;
+    const Security key = test::makeSecurity({testKey('A')});
+    for (const Role role : {Role::Acceptor, Role::Dialer}) {
+        for (const auto& decoder :
+             {decodeStream(role, compressedStream(message), none),
+              decodeStream(role, encodeStream(message, key, /*compress=*/false, {}), key)}) {
+            EXPECT_EQ(decoder->fault(), StreamFault::Truncated);
+            EXPECT_EQ(decoder->faultReason(), "user state is shorter than its declared length");
+        }
+    }
+}
+
 TEST(StreamCodec, AcceptsEmptyUserMessage) {
     const auto decoder = decodeStream(Role::Acceptor, encodeUserStream({}), {});
     ASSERT_TRUE(isDone(*decoder));
