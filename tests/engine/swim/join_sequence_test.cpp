@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/swim/limits.h"
+
 namespace swimscope::swim {
 namespace {
 
@@ -89,6 +91,30 @@ TEST(JoinSequence, ReportsEmptySeedList) {
     JoinSequence config({}, 7946, kSelf);
     EXPECT_TRUE(std::holds_alternative<JoinSequence::Finished>(config.next()));
     EXPECT_EQ(config.summary().english(), "Cannot join: no seed specified");
+}
+
+/// Lets every remaining dial succeed, and returns their number.
+std::size_t countDials(JoinSequence& sequence) {
+    std::size_t count = 0;
+    for (; std::holds_alternative<JoinSequence::Dial>(sequence.next()); ++count) {
+        sequence.dialSucceeded(1);
+    }
+    return count;
+}
+
+TEST(JoinSequence, SkipsAndReportsTheSeedsAboveTheLimit) {
+    JoinSequence sequence(std::vector<std::string>(kMaxSeeds + 2, "10.0.0.1"), 7946, kSelf);
+    EXPECT_EQ(countDials(sequence), kMaxSeeds);
+    EXPECT_TRUE(sequence.ok());
+    EXPECT_EQ(sequence.cause().text, "2 seeds skipped (at most 1024 per join)");
+}
+
+TEST(JoinSequence, LimitsTheAddressesOfAHostName) {
+    JoinSequence sequence({"web"}, 7946, kSelf);
+    sequence.next();
+    const base::Endpoint address{base::IpAddress::v4(10, 0, 0, 1), 7946};
+    sequence.lookupFinished(std::vector(kMaxAddressesPerSeed + 1, address), {});
+    EXPECT_EQ(countDials(sequence), kMaxAddressesPerSeed);
 }
 
 }  // namespace

@@ -27,6 +27,16 @@ TEST(Leaving, PeersMarkNodeAsLeft) {
     EXPECT_EQ(group.b().all<NodeLeft>().size(), 1u);
 }
 
+TEST(Leaving, SilentLeaveNotifiesNoPeer) {
+    TestCluster pair(2);
+    const CommandId id = pair.network.submit(pair.b(), Leave{.pushPulls = 3, .silent = true});
+    EXPECT_EQ(pair.b().result(id).value().text,
+              "No leave message sent: the cluster does not list the local node");
+    EXPECT_TRUE(pair.b().node->hasLeft());
+    pair.network.run(1min);
+    EXPECT_FALSE(pair.a().hasEvent<NodeLeft>());
+}
+
 TEST(Leaving, UsesPushPullWhenUdpIsBlocked) {
     HostConfig config;
     config.options.pushPullInterval = {};
@@ -129,6 +139,25 @@ TEST(Sending, ContactPolicyAppliesTheAllowListToEveryDestination) {
     };
     EXPECT_EQ(countPackets(base::IpAddress::v4(10, 9, 9, 9)), 1u);
     EXPECT_EQ(countPackets(base::IpAddress::v4(192, 168, 0, 1)), 0u);
+}
+
+TEST(Sending, ContactPolicyAllowsTheLoopbackAddressOfAHostName) {
+    VirtualNetwork network;
+    HostConfig config = namedConfig("b");
+    config.address = base::Endpoint{base::IpAddress::v4(127, 0, 0, 1), 7001};
+    const Host& b = network.add(config);
+    network.names["localhost"] = {b.address};
+    config = namedConfig("a");
+    config.options.contacts = std::make_shared<io::ContactPolicy>();
+    Host& a = network.add(config);
+    const CommandId unknown = network.join(a, b);
+    network.run(1s);
+    EXPECT_EQ(a.result(unknown).value().cause.code, base::ErrorCode::Rejected);
+    EXPECT_EQ(b.node->counters().streamsIn, 0u);
+    const CommandId resolved = network.submit(a, Join{{"localhost:7001"}});
+    network.run(1s);
+    EXPECT_EQ(a.result(resolved).value().text,
+              "Joined through localhost:7001 (member list has 1 node)");
 }
 
 TEST(Sending, RejectsUnknownMember) {
@@ -317,6 +346,10 @@ TEST(RequiredNames, RejectsAddressWithoutName) {
     Host& b = network.add(namedConfig("b"));
     const auto bare = network.submit(a, SendToAddress{b.address, base::Bytes{5}});
     EXPECT_TRUE(mentions(a.result(bare), "a node name is required"));
+    const auto bareTcp = network.submit(a, SendReliable{"", base::Bytes{5}, b.address});
+    EXPECT_EQ(a.result(bareTcp).value().text,
+              "Cannot send to " + b.address.toString() + ": a node name is required");
+    EXPECT_EQ(a.node->counters().streamsOut, 0u);
     EXPECT_TRUE(a.result(network.submit(a, SendToAddress{b.address, base::Bytes{5}, "b"}))->ok);
     const auto unnamed = network.submit(a, Join{{b.address.toString()}});
     EXPECT_TRUE(mentions(a.result(unnamed), "a node name is required"));
@@ -336,6 +369,23 @@ TEST(RequiredNames, IgnoresPingWithoutSourceName) {
     EXPECT_TRUE(a.hasEvent<PeerInputRejected>());
     ping.sourceNode = "x";
     network.inject(a, kExternalAddress, wire::encoded(ping));
+    EXPECT_EQ(a.node->counters().packetsOut, 1u);
+}
+
+TEST(RequiredNames, RelaysNoPingWithoutSourceName) {
+    VirtualNetwork network;
+    HostConfig config = namedConfig("a");
+    config.options.requireNodeNames = true;
+    Host& a = network.add(config);
+    wire::IndirectPing request;
+    request.target = kExternalAddress.ip.bytes();
+    request.port = 7001;
+    request.node = "target";
+    network.inject(a, kExternalAddress, wire::encoded(request));
+    EXPECT_EQ(a.node->counters().packetsOut, 0u);
+    EXPECT_EQ(a.all<PeerInputRejected>().size(), 1u);
+    request.sourceNode = "x";
+    network.inject(a, kExternalAddress, wire::encoded(request));
     EXPECT_EQ(a.node->counters().packetsOut, 1u);
 }
 
@@ -372,6 +422,16 @@ TEST(Keys, ErrorsDoNotRevealKey) {
         ASSERT_TRUE(result);
         EXPECT_FALSE(result->ok);
         EXPECT_EQ(result->text.find("abab"), std::string::npos);
+    }
+}
+
+TEST(Keys, UseAndRemoveFailWithoutEncryption) {
+    TestCluster single(1);
+    const base::Bytes key(16, 1);
+    for (const Command& command : {Command(KeyUse{key}), Command(KeyRemove{key})}) {
+        const auto result = single.a().result(single.network.submit(single.a(), command));
+        EXPECT_FALSE(result.value().ok);
+        EXPECT_TRUE(mentions(result, "the cluster is not encrypted")) << result->text;
     }
 }
 

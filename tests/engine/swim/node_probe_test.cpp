@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -167,6 +168,30 @@ TEST(Probing, SendFailureStartsFallbackImmediately) {
     EXPECT_EQ(pair.a().node->counters().streamsOut, streams + 1);
 }
 
+TEST(Probing, ReportsALateAckOnlyWithinItsTime) {
+    for (const base::Duration lateAckTime : {0ms, 100ms, 2000ms}) {
+        HostConfig config;
+        config.options.lateAckTime = lateAckTime;
+        TestCluster pair(2, config);
+        pair.b().delegate.ack = base::Bytes{9};
+        pair.network.freeze(pair.b());
+        ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<ProbeFailed>(); }));
+        pair.network.run(150ms);
+        pair.a().log.clear();
+        pair.network.thaw(pair.b());
+        pair.network.run(pair.network.delay);
+
+        auto late = pair.a().all<ProbeAnswered>();
+        std::erase_if(late, [](const ProbeAnswered& ack) { return ack.kind != ProbeKind::Late; });
+        ASSERT_EQ(late.size(), lateAckTime > 150ms ? 1u : 0u);
+        for (const ProbeAnswered& ack : late) {
+            EXPECT_EQ(ack.node, "b");
+            EXPECT_EQ(ack.rtt, config.options.probeInterval + 150ms + pair.network.delay);
+            EXPECT_EQ(ack.payload, base::Bytes{9});
+        }
+    }
+}
+
 TEST(Probing, SkipsMissedTicks) {
     TestCluster pair(2);
     const auto probes = pair.a().node->counters().probes;
@@ -300,6 +325,20 @@ TEST(ApplicationPing, FailsForDeadOrUnknownNode) {
     EXPECT_EQ(result->text, "No response from b");
     const auto unknown = pair.await(pair.a(), pair.network.submit(pair.a(), SendPing{"missing"}));
     EXPECT_EQ(unknown->text, "Unknown node: missing");
+}
+
+TEST(ApplicationPing, SendFailureEndsOnlyThePingToThatAddress) {
+    TestCluster group(3);
+    const CommandId toB = group.network.submit(group.a(), SendPing{"b"});
+    const CommandId toC = group.network.submit(group.a(), SendPing{"c"});
+    group.a().node->datagramFailed(group.network.now(), group.c().address,
+                                   {io::Failure::Unreachable, base::verbatim("no route to host")});
+    group.network.flush(group.a().address);
+    group.network.run(5s);
+    EXPECT_EQ(group.a().result(toB).value().text, "Ack from b");
+    EXPECT_EQ(group.a().result(toC).value().text, "Cannot send a ping to c: no route to host");
+    EXPECT_EQ(group.a().result(toC).value().cause.code, base::ErrorCode::Unreachable);
+    EXPECT_EQ(std::ranges::count(group.a().all<CommandResult>(), toC, &CommandResult::id), 1);
 }
 
 }  // namespace

@@ -280,7 +280,10 @@ base::Bytes truncatedPushPull() {
 
 TEST(Streams, ClosesPushPullAboveLimit) {
     VirtualNetwork network;
-    Host& a = network.add(namedConfig("a"));
+    HostConfig config = namedConfig("a");
+    // A timeout would also free the slots, and so hide a missing eviction.
+    config.options.tcpTimeout = 1min;
+    Host& a = network.add(config);
     const auto begin = [&](std::uint64_t id) {
         a.node->streamAccepted(network.now(), {id}, kExternalAddress);
         a.node->streamData(network.now(), {id}, truncatedPushPull());
@@ -305,8 +308,12 @@ TEST(Streams, ClosesPushPullAboveLimit) {
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
     // A stalled push/pull is evicted for a new one.
     network.run(kPushPullStallTime);
+    a.node->takeActions(actions);
     begin(5004);
     EXPECT_EQ(a.node->counters().pushPullsRefused, 1u);
+    a.node->takeActions(actions);
+    ASSERT_EQ(actions.size(), 1u);
+    EXPECT_NE(std::get<io::CloseStream>(actions[0]).id, io::ExchangeId{5004});
 }
 
 TEST(Streams, DoesNotEvictSlowPushPull) {

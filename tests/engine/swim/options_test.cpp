@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/swim/limits.h"
 #include "tests/support/vectors.h"
 
 namespace swimscope::swim {
@@ -92,6 +93,31 @@ TEST(Options, ErrorNamesInvalidSetting) {
               std::string::npos);
     EXPECT_NE(validationError([](Options& o) { o.udpBufferSize = 10; }).find("UDP buffer"),
               std::string::npos);
+}
+
+TEST(Options, CountsAreValidOnlyWithinTheirRanges) {
+    const auto expectRange = [](auto Options::* field, std::uint32_t lowest, std::uint32_t highest,
+                                std::string_view error) {
+        for (const std::uint32_t value : {lowest - 1, lowest, highest, highest + 1}) {
+            Options options = valid();
+            options.*field = value;
+            const auto status = options.validate();
+            const bool isInRange = value >= lowest && value <= highest;
+            EXPECT_EQ(status ? "" : std::string(status.error()), isInRange ? "" : error) << value;
+        }
+    };
+    expectRange(&Options::retransmitMult, 1, 100, "the retransmit multiplier must be 1 to 100");
+    for (const auto field : {&Options::suspicionMult, &Options::suspicionMaxTimeoutMult}) {
+        expectRange(field, 1, 100, "the suspicion multipliers must be 1 to 100");
+    }
+    expectRange(&Options::awarenessMaxMultiplier, 1, 1000,
+                "the awareness multiplier must be 1 to 1000");
+    for (const auto field : {&Options::indirectChecks, &Options::gossipNodes}) {
+        expectRange(field, 0, kMaxFanOut,
+                    "the indirect check count and the gossip node count must not exceed 64");
+    }
+    expectRange(&Options::udpBufferSize, 256, kMaxUdpPayload,
+                "the UDP buffer size must be 256 to 65507 bytes");
 }
 
 }  // namespace
