@@ -307,6 +307,17 @@ TEST(Cluster, WaitForJoinTimesOutWhileASeedIsSilent) {
     EXPECT_EQ(node->joinState(), JoinState::Joining);
 }
 
+TEST(Cluster, JoinThroughASilentSeedFailsWithATimeout) {
+    asio::io_context context;
+    const asio::ip::tcp::acceptor silent(context, {asio::ip::make_address("127.0.0.1"), 0});
+    const std::vector seeds{"127.0.0.1:" + std::to_string(silent.local_endpoint().port()),
+                            test::closedAddress(1)};
+    Config config = TestNode::makeConfig("node");
+    config.tcpTimeout = 100ms;
+    TestNode node(config);
+    EXPECT_EQ(awaitCode(node, [&](auto done) { node->join(seeds, done); }), ErrorCode::Timeout);
+}
+
 TEST(Cluster, RestartAtANewAddressIsRefusedUntilTheOldEntryIsReaped) {
     const auto makeConfig = [](const std::string& name, std::vector<std::string> seeds) {
         Config config = TestNode::makeConfig(name, std::move(seeds));

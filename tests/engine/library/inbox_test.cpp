@@ -65,6 +65,7 @@ TEST(Inbox, MergesAccumulatedChanges) {
     for (const Kind kind : {Kind::Join, Kind::Update}) {
         inbox.put(change(kind, "new"));
     }
+    inbox.put(Notice{NoticeLevel::Info, "kept"});
     for (const Kind kind : {Kind::Leave, Kind::Join}) {
         inbox.put(change(kind, "restarted"));
     }
@@ -77,7 +78,7 @@ TEST(Inbox, MergesAccumulatedChanges) {
     }
     EXPECT_LT(inbox.size(), kMaxQueuedChanges / 2);
     EXPECT_EQ(drainAsText(inbox),
-              (std::vector<std::string>{"join new", "update restarted", "leave gone"}));
+              (std::vector<std::string>{"join new", "kept", "update restarted", "leave gone"}));
 }
 
 TEST(Inbox, CountsDroppedMessages) {

@@ -23,5 +23,12 @@ TEST(NoticeFormatter, RateLimitsEachKindSeparately) {
     }
 }
 
+TEST(NoticeFormatter, ReportsARefutation) {
+    const swim::Member member{swim::Identity::create({"a"}), 2, swim::State::Alive};
+    const auto notice = NoticeFormatter().format({}, swim::NodeRefuted{member});
+    EXPECT_EQ(notice.value().text, "a refuted a suspicion");
+    EXPECT_EQ(notice.value().level, NoticeLevel::Info);
+}
+
 }  // namespace
 }  // namespace swimscope::library

@@ -63,5 +63,24 @@ TEST(ParseConfig, EachIntervalOverridesItsOption) {
     EXPECT_EQ(settings->options.deadNodeReclaimTime, 17s);
 }
 
+TEST(ParseConfig, RejectsAHostNameAsAdvertiseAddress) {
+    Config config;
+    config.name = "a";
+    config.advertise = "db-0.internal:7946";
+    const auto settings = parseConfig(config);
+    ASSERT_FALSE(settings);
+    EXPECT_EQ(settings.error().text(),
+              "Invalid advertise address: \"db-0.internal\" is not an IP address");
+}
+
+TEST(ParseConfig, AliveVetoCannotRejectTheLocalNode) {
+    Config config;
+    config.name = "a";
+    config.vetoAlive = [](const Member&) -> Rejection { return "not invited"; };
+    const swim::Options options = parseConfig(config)->options;
+    EXPECT_EQ(options.vetoAlive({swim::Identity::create({"b"})}), "not invited");
+    EXPECT_EQ(options.vetoAlive({swim::Identity::create({"a"})}), std::nullopt);
+}
+
 }  // namespace
 }  // namespace swimscope::library
