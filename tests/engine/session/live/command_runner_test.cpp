@@ -92,7 +92,11 @@ struct SerfCommands : testing::Test {
         settings.seeds = {addressOf(session)};
         return settings;
     }
-    SerfCommands() { EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("agent")); }
+    SerfCommands() {
+        EXPECT_TRUE(session.awaitNode<swim::NodeJoined>("agent"));
+        // The agent drops the gossip of a node that it does not list yet.
+        EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
+    }
     SessionHarness session{serf("local")};
     SessionHarness agent{agentSettings()};
 };
@@ -110,7 +114,6 @@ TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {
             session.execute(SendCommand{"agent", hello, "", /*reliable=*/false, envelope}).ok);
         EXPECT_FALSE(session.execute(BroadcastCommand{hello, "", envelope}).ok);
     }
-    EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok)
         << "Swimscope nodes accept direct messages";
 }
@@ -127,7 +130,6 @@ TEST_F(SerfCommands, QueryListsNodesWithoutReplyAfterTimeout) {
 }
 
 TEST_F(SerfCommands, RawMessageNamesTheOnlyPossibleSender) {
-    EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     EXPECT_TRUE(agent.execute(SendCommand{"local", base::toBytes("hello")}).ok);
     EXPECT_EQ(session.awaitEvent<events::MessageRecord>()->origin(), "agent");
 
