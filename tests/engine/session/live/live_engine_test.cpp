@@ -10,9 +10,12 @@
 #include <gtest/gtest.h>
 
 #include "engine/app_protocols/member_role.h"
+#include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/products/products.h"
 #include "engine/session/limits.h"
 #include "engine/swim/membership/member_table.h"
+#include "engine/swim/membership/transition.h"
+#include "engine/wire/message_codec.h"
 #include "tests/engine/session/live/laptop.h"
 #include "tests/support/alertmanager_state.h"
 #include "tests/support/simulated_host.h"
@@ -304,6 +307,193 @@ TEST(SimulatedSession, AcceptsNoPeerBeforeASeedHasBeenChecked) {
     laptop.cluster.runFor(60s);
     EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
     EXPECT_EQ(laptop.state().kind, StateKind::Connecting);
+}
+
+TEST(SimulatedSession, StaysAMemberOverTcpIfUdpFailsAfterTheJoin) {
+    Laptop laptop;
+    laptop.join();
+    laptop.cluster.runFor(20s);
+    laptop.host.setUdpBlocked(true);
+    EXPECT_FALSE(laptop.await([&] { return !laptop.host.hasLocalNode(); }, 1min))
+        << laptop.transcript();
+    EXPECT_TRUE(laptop.isJoined()) << laptop.transcript();
+
+    laptop.host.submit(SetMetaCommand{base::toBytes("rack=7"), /*confirmed=*/true});
+    laptop.cluster.runFor(2s);
+    for (sim::HostId id = 1; id <= laptop.cluster.size(); ++id) {
+        EXPECT_EQ(base::asText(laptop.cluster.node(id)->find("laptop")->identity->meta()),
+                  "rack=7");
+    }
+}
+
+TEST(SimulatedSession, ReportsASuspicionThatCannotBeRefutedAndRejoinsAfterTheReap) {
+    Program program("", "");
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Joined));
+    laptop.cluster.runFor(20s);
+    program.node->datagram(laptop.cluster.now(), laptop.cluster.addressOf(1),
+                           wire::encoded(wire::Suspect{swim::kMaxIncarnation, "laptop", "x"}));
+    laptop.cluster.drainActions(program.id);
+    laptop.cluster.runFor(3min);
+    EXPECT_TRUE(laptop.hasReported("It will rejoin after peers reap its entry"));
+    EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+    EXPECT_EQ(program.node->find("laptop").value().state, swim::State::Alive);
+}
+
+TEST(SimulatedSession, RefutesOverTcpWhileUdpIsBlocked) {
+    Program program("", "");
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.settings.pollInterval = 1s;
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Joined));
+    laptop.cluster.runFor(20s);
+    laptop.host.setUdpBlocked(true);
+    laptop.cluster.runFor(20s);
+    // A periodic push/pull can refute one suspicion in time, but hardly all of them.
+    for (int round = 0; round < 5; ++round) {
+        const std::uint32_t incarnation = program.node->find("laptop").value().incarnation;
+        program.node->datagram(laptop.cluster.now(), laptop.cluster.addressOf(1),
+                               wire::encoded(wire::Suspect{incarnation, "laptop", "x"}));
+        laptop.cluster.drainActions(program.id);
+        const auto getState = [&] { return program.node->find("laptop").value().state; };
+        ASSERT_TRUE(laptop.await([&] { return getState() != swim::State::Suspect; }));
+        ASSERT_EQ(getState(), swim::State::Alive) << round << laptop.transcript();
+    }
+}
+
+TEST(SimulatedSession, YieldsItsNameToAnAgentWithoutALeave) {
+    Laptop laptop(serfCluster());
+    laptop.join();
+    laptop.cluster.runFor(20s);
+    const base::Endpoint claimant = *base::Endpoint::parse("10.8.0.7:8301");
+    app_protocols::SerfQuery query;
+    query.ltime = 9;
+    query.addr = base::toBytes(claimant.ip.bytes());
+    query.port = claimant.port;
+    query.sourceNode = "laptop";
+    query.timeoutNs = 1'000'000'000;
+    query.name = "_serf_conflict";
+    query.payload = base::toBytes("laptop");
+    laptop.cluster.sendCommand(1, swim::SendBestEffort{"laptop", app_protocols::encode(query)});
+    // A leave would remove the agent from the cluster.
+    EXPECT_FALSE(laptop.await([&] { return laptop.countListing(swim::State::Left) > 0; }));
+    EXPECT_TRUE(laptop.hasReported("the agent at 10.8.0.7:8301 also uses the name laptop"));
+    const std::string name = laptop.all<events::SessionStarted>().back().name;
+    EXPECT_NE(name, "laptop");
+    EXPECT_EQ(laptop.cluster.node(2)->find(name).value().state, swim::State::Alive);
+    EXPECT_EQ(laptop.countListing(swim::State::Alive), 0u);
+    EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+}
+
+TEST(SimulatedSession, ANodeWithoutSeedsDialsItsPeersAfterASuspend) {
+    Laptop laptop;
+    laptop.settings.seeds.clear();
+    laptop.start();
+    const base::Endpoint address = laptop.all<events::SessionStarted>().back().address;
+    laptop.cluster.sendCommand(1, swim::Join{{address.toString()}});
+    ASSERT_TRUE(laptop.await([&] { return laptop.isJoined(); }));
+    laptop.cluster.runFor(20s);
+    laptop.host.suspend(5min, laptopIp(0));
+    ASSERT_EQ(laptop.countListing(swim::State::Alive), 0u);
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 5s)) << laptop.transcript();
+}
+
+TEST(SimulatedSession, ANewSessionAtAnotherAddressJoinsOnceTheDeadEntryIsReaped) {
+    Laptop laptop;
+    laptop.join();
+    laptop.host.crash();
+    ASSERT_TRUE(laptop.await([&] { return laptop.countListing(swim::State::Dead) == 4; }, 1min));
+    laptop.host.setAddress(laptopIp(1));
+    laptop.host.crashAndStart(0s, laptop.settings);
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 2min)) << laptop.transcript();
+}
+
+TEST(SimulatedSession, WarnsIfTheConfiguredApplicationIsPlainInASerfCluster) {
+    Laptop laptop(serfCluster());
+    laptop.settings.app = "plain";
+    laptop.join();
+    EXPECT_TRUE(laptop.hasReported(
+        "The cluster uses Serf, but the local node is configured for plain memberlist"));
+}
+
+TEST(SimulatedSession, ObservesIfTheTagsAreTooLargeInTheFormatOfThePeers) {
+    Program program("{}", "");
+    Laptop laptop;
+    program.start(laptop.cluster);
+    laptop.settings.seeds = {program.address.toString()};
+    for (char key = 'a'; key <= 'z'; ++key) {
+        laptop.settings.tags[std::string(1, key)] = std::string(14, 'x');
+    }
+    laptop.start();
+    EXPECT_TRUE(laptop.awaitState(StateKind::Observing));
+    EXPECT_TRUE(laptop.hasReported("observing instead: Tags too large: 547 bytes (maximum 512)"))
+        << laptop.transcript();
+    EXPECT_TRUE(program.peerNames.empty());
+}
+
+TEST(SimulatedSession, FailsAnUnfinishedCommandWhenTheNodeStops) {
+    Laptop laptop(serfCluster());
+    laptop.join();
+    laptop.host.setCutOff(true);
+    const swim::CommandId id = laptop.host.submit(QueryCommand{{.name = "load", .timeout = 1min}});
+    laptop.cluster.runFor(2min);
+    ASSERT_EQ(laptop.resultsOf(id).size(), 1u);
+    EXPECT_EQ(laptop.resultsOf(id)[0].text,
+              "Cannot finish the command: the local node has stopped");
+}
+
+/// A node without seeds, which joins the cluster only on a command.
+struct JoinCommandResult : testing::Test {
+    void start() {
+        seeds = std::exchange(laptop.settings.seeds, {});
+        laptop.start();
+    }
+
+    Laptop laptop{serfCluster()};
+    std::vector<std::string> seeds;
+};
+
+TEST_F(JoinCommandResult, FailsIfTheNextCommandInterruptsIt) {
+    start();
+    const swim::CommandId first = laptop.host.submit(JoinCommand{{"10.8.0.1"}});
+    EXPECT_TRUE(laptop.execute(JoinCommand{seeds}).ok);
+    laptop.cluster.runFor(20s);
+    ASSERT_EQ(laptop.resultsOf(first).size(), 1u);
+    EXPECT_EQ(laptop.resultsOf(first)[0].text, "Cannot join: the command was interrupted");
+    EXPECT_EQ(laptop.host.sessionState().seeds, seeds);
+}
+
+TEST_F(JoinCommandResult, FailsIfTheSeedStopsDuringTheChecks) {
+    laptop.settings.acceptedRisks.clear();
+    laptop.host.setUdpBlocked(true);
+    start();
+    laptop.cluster.scheduleAt(laptop.cluster.now() + kInboundCheckTimeout / 2,
+                              [this] { EXPECT_TRUE(laptop.cluster.apply(sim::Kill{1})); });
+    EXPECT_EQ(laptop.execute(JoinCommand{seeds}).text,
+              "Cannot join through " + seeds[0] + ": the node has stopped or left");
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+}
+
+TEST_F(JoinCommandResult, FailsIfARunningNodeHasTheName) {
+    laptop.settings.name = sim::defaultHostName(2);
+    start();
+    EXPECT_EQ(laptop.execute(JoinCommand{seeds}).text,
+              "The name " + laptop.settings.name + " is in use by the node at " +
+                  laptop.cluster.addressOf(2).toString() + ". Join with a different name.");
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+}
+
+TEST_F(JoinCommandResult, FailsIfTheOnlySeedIsTheLocalNode) {
+    start();
+    const base::Endpoint address = laptop.all<events::SessionStarted>().back().address;
+    EXPECT_EQ(laptop.execute(JoinCommand{{address.toString()}}).text,
+              "Cannot join any seed: no other node has returned a member list");
+    EXPECT_TRUE(laptop.host.sessionState().seeds.empty());
 }
 
 std::string swimscopeVersion() {

@@ -262,6 +262,42 @@ TEST(MergeOption, LetsARejoinMergeTheClusters) {
     EXPECT_FALSE(world.areApart());
 }
 
+TEST(MergeOption, ConsentDoesNotApplyToARejoin) {
+    TwoClusters world(/*isSerf=*/false);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 3, 'a');
+    world.startRange(4, 5, 'b');
+    laptop.settings.acceptedRisks.insert(Risk::Merge);
+    laptop.settings.seeds.push_back(world.find(2)->node->options().advertise.toString());
+    laptop.start();
+    ASSERT_TRUE(world.awaitLaptopInA());
+    laptop.cluster.runFor(10s);
+    laptop.host.setCutOff(true);
+    world.find(1)->leave();
+    laptop.cluster.runFor(90s);
+    world.start(1, 'b');
+    laptop.host.setCutOff(false);
+    laptop.cluster.runFor(2min);
+    EXPECT_TRUE(world.awaitLaptopInA());
+    EXPECT_TRUE(world.areApart());
+    EXPECT_FALSE(world.hasBListedLaptop());
+}
+
+TEST(MergeOption, OfACommandAlsoAppliesInObserveMode) {
+    TwoClusters world(/*isSerf=*/false);
+    Laptop& laptop = world.laptop;
+    world.startRange(1, 2, 'a');
+    world.startRange(4, 5, 'b');
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.start();
+    laptop.cluster.runFor(10s);
+    const std::vector seeds{laptop.settings.seeds.front(),
+                            world.find(4)->node->options().advertise.toString()};
+    EXPECT_TRUE(laptop.execute(JoinCommand{seeds, /*allowMerge=*/true}).ok);
+    EXPECT_TRUE(laptop.await([&] { return world.find(2)->listsAsAlive("n5"); }, 2min))
+        << laptop.transcript();
+}
+
 TEST(MergeOption, DoesNotOutlastAFailedCommand) {
     TwoClusters world(/*isSerf=*/false);
     Laptop& laptop = world.laptop;

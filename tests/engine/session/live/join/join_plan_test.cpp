@@ -1,5 +1,6 @@
 // Checks the consent to a join, and that the local node keeps clusters apart.
 
+#include "engine/app_protocols/envelope/envelope.h"
 #include "engine/app_protocols/serf/serf_codec.h"
 #include "engine/app_protocols/serf/serf_state_codec.h"
 #include "engine/app_protocols/tags.h"
@@ -585,6 +586,142 @@ TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
     EXPECT_TRUE(filter.canDeliver(source, event));
     filter.handleNodeEvent(swim::NodeLeft{member});
     EXPECT_FALSE(filter.acceptsGossipFrom(source));
+}
+
+/// The filter of a node whose only member is "n1".
+struct FilterWithMember : testing::Test {
+    FilterWithMember() {
+        filter.renew({});
+        filter.handleNodeEvent(swim::NodeJoined{{swim::Identity::create({"n1", member}), 1}});
+    }
+    /// Returns a member list with one alive node. `address` must outlive the list.
+    static std::vector<wire::PushNodeState> listOf(std::string_view name,
+                                                   const base::Endpoint& address) {
+        return {{name, address.ip.bytes(), address.port, {}, 1, 0, {}}};
+    }
+
+    const base::Endpoint member = *base::Endpoint::parse("10.0.0.1:7001");
+    const base::Endpoint stranger = *base::Endpoint::parse("10.0.0.2:7002");
+    ClusterFilter filter{"laptop", /*acceptsAnyPeer=*/false, std::make_shared<KnownNodes>()};
+};
+
+TEST_F(FilterWithMember, DeliversAnEnvelopeOfAStrangerOnlyIfItIsNotRelayed) {
+    for (const bool rebroadcast : {false, true}) {
+        const base::Bytes message = app_protocols::encode(app_protocols::Envelope{
+            base::Bytes(16, 1), "x", {}, "text/plain", rebroadcast, base::toBytes("hello")});
+        EXPECT_TRUE(filter.canDeliver(member, message));
+        EXPECT_EQ(filter.canDeliver(stranger, message), !rebroadcast);
+    }
+}
+
+TEST_F(FilterWithMember, AcceptsOnlyPollsAfterASuspend) {
+    const auto list = listOf("n1", member);
+    filter.setTime(base::Instant() + kSuspendGap);
+    EXPECT_FALSE(filter.checkRequest(list, {}));
+    EXPECT_FALSE(filter.checkReply(member, list, {}));
+    filter.setTime(base::Instant() + kSuspendGap + 1ms);
+    EXPECT_TRUE(filter.checkRequest(list, {}));
+    EXPECT_TRUE(filter.checkRequest({}, base::asBytes("state")));
+    EXPECT_FALSE(filter.checkRequest({}, {}));
+    EXPECT_TRUE(filter.checkReply(member, list, {}));
+    EXPECT_FALSE(filter.isAnsweringProbes());
+}
+
+TEST_F(FilterWithMember, StopsGossipingWithAMemberWhoseReplyIsForeign) {
+    ASSERT_TRUE(filter.canGossipTo(member));
+    EXPECT_TRUE(filter.checkReply(member, listOf("other", member), {}));
+    EXPECT_FALSE(filter.canGossipTo(member));
+    EXPECT_FALSE(filter.acceptsGossipFrom(member));
+}
+
+TEST_F(FilterWithMember, BoundsTheSourceAddressesOfPings) {
+    filter.handlePing(stranger, "n1", member);
+    ASSERT_TRUE(filter.acceptsGossipFrom(stranger));
+    base::Endpoint source;
+    for (std::size_t i = 0; i < kMaxKnownNodes; ++i) {
+        source = {base::IpAddress::v4(192, 0, 2, static_cast<std::uint8_t>(i >> 16)),
+                  static_cast<std::uint16_t>(i)};
+        filter.handlePing(source, "n1", member);
+    }
+    EXPECT_FALSE(filter.acceptsGossipFrom(stranger));
+    EXPECT_TRUE(filter.acceptsGossipFrom(source));
+    EXPECT_TRUE(filter.acceptsGossipFrom(member));
+}
+
+TEST(KnownNodes, KeepsTheLatestNodesWithinItsBound) {
+    const base::Endpoint address = *base::Endpoint::parse("10.0.0.1:7001");
+    const std::size_t count = 2 * kMaxKnownNodes + 7;
+    KnownNodes nodes;
+    for (std::size_t i = 0; i < count; ++i) {
+        nodes.add({std::to_string(i), address, /*isLive=*/true});
+    }
+    EXPECT_EQ(nodes.size(), count);
+    EXPECT_FALSE(nodes.contains("0", address));
+    EXPECT_TRUE(nodes.contains(std::to_string(count - kMaxKnownNodes), address));
+    EXPECT_TRUE(nodes.contains(std::to_string(count - 1), address));
+}
+
+TEST(ClusterFilter, DoesNotMergeTheReplyOfASeedThatWasReplacedAfterItsPoll) {
+    Program other("", "");
+    Laptop laptop;
+    other.address = laptop.cluster.addressOf(1);
+    laptop.start();
+    // The step is shorter than the latency, so the dial has not reached the seed yet.
+    for (const base::Instant end = laptop.cluster.now() + 30s; !laptop.host.hasLocalNode();) {
+        ASSERT_LT(laptop.cluster.now(), end);
+        laptop.cluster.runFor(10us);
+    }
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
+    other.start(laptop.cluster);
+    laptop.cluster.runFor(2min);
+    // The request has only the local node's entry.
+    EXPECT_EQ(other.peerNames, Texts{"laptop"});
+    EXPECT_EQ(laptop.cluster.node(2)->find("program"), std::nullopt);
+    EXPECT_EQ(laptop.countListing(swim::State::Alive), 3u) << laptop.transcript();
+}
+
+TEST(JoinPlan, ReplacesTheNodeOfAFailedDialIfTheProgramHasChanged) {
+    for (const bool isRiskAccepted : {false, true}) {
+        SCOPED_TRACE(isRiskAccepted);
+        Program program("", "");
+        Laptop laptop;
+        program.start(laptop.cluster);
+        laptop.settings.seeds = {program.address.toString()};
+        if (!isRiskAccepted) {
+            laptop.settings.acceptedRisks = {Risk::UnknownProgram};
+        }
+        laptop.host.separateLocalNode({program.id});
+        laptop.start();
+        ASSERT_TRUE(laptop.await([&] { return laptop.host.nodeConnections > 0; }));
+        program.meta = base::toBytes(R"({"zone": "a"})");
+        program.submit(laptop.cluster, swim::UpdateNode{});
+        laptop.cluster.runFor(30s);
+        EXPECT_EQ(laptop.host.hasLocalNode(), isRiskAccepted) << laptop.transcript();
+
+        // A node that still ran would accept this join with its outdated metadata.
+        laptop.host.separateLocalNode({});
+        const base::Endpoint address = laptop.all<events::SessionStarted>().back().address;
+        program.submit(laptop.cluster, swim::Join{{address.toString()}});
+        laptop.cluster.runFor(30s);
+        EXPECT_EQ(program.receivedMeta, isRiskAccepted ? Texts{"{       }"} : Texts());
+    }
+}
+
+TEST(JoinPlan, AsksIfTheNodesUseDifferentMetadataFormats) {
+    const PlannedPeer json{"10.0.0.1:1", "{}"};
+    EXPECT_FALSE(planFor({json, {"10.0.0.2:2", "{}", "n2"}}).hasRisk(Risk::MetaFormat));
+    EXPECT_TRUE(planFor({json, {"10.0.0.2:2", "\x81\xa1z\x01", "n2"}}).hasRisk(Risk::MetaFormat));
+}
+
+TEST(JoinPlan, NullOrEmptyFieldOfAPeerMatchesAnyType) {
+    SessionConfig config;
+    config.settings.meta = base::toBytes(R"({"id": "7", "disks": [1]})");
+    const auto isMistyped = [&config](const std::string& meta) {
+        return planFor({{"10.0.0.1:1", meta}}, config).hasRisk(Risk::FieldTypes);
+    };
+    EXPECT_FALSE(isMistyped(R"({"id": null, "disks": []})"));
+    EXPECT_TRUE(isMistyped(R"({"id": 7, "disks": []})"));
+    EXPECT_TRUE(isMistyped(R"({"id": null, "disks": ["a"]})"));
 }
 
 TEST(JoinPlan, WarnsOnceAboutTheAddress) {

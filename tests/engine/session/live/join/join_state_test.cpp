@@ -114,5 +114,28 @@ TEST_F(JoinStateTrackerTest, StaysJoiningWhenPeersCannotBePolled) {
     EXPECT_EQ(after(60s), Kind::Joining);
 }
 
+TEST_F(JoinStateTrackerTest, NodeThatRejectsThePeersThatListItIsJoined) {
+    inputs.refusal = base::phrase("The cluster is not encrypted.");
+    inputs.observers = 3;
+    inputs.listedBy = 2;
+    EXPECT_EQ(after(0s), Kind::Joined);
+    EXPECT_EQ(tracker.state().text.english(),
+              "2 of 3 nodes list the local node as alive, but the local node rejects all of them. "
+              "The cluster is not encrypted.");
+}
+
+TEST_F(JoinStateTrackerTest, SuspicionThatCannotBeRefutedEndsTheMembership) {
+    inputs.livePeers = inputs.observers = inputs.listedBy = 3;
+    EXPECT_EQ(after(0s), Kind::Joined);
+    inputs.listedBy = 0;
+    inputs.suspectedBy = 3;
+    inputs.unrefutable = true;
+    EXPECT_EQ(after(1s), Kind::Joining);
+    EXPECT_TRUE(tracker.state().text.english().starts_with(
+        "The local node was suspected at the maximum incarnation"));
+    inputs.suspectedBy = 0;
+    EXPECT_EQ(after(JoinStateTracker::kRefusalTimeout), Kind::Joining);
+}
+
 }  // namespace
 }  // namespace swimscope::session

@@ -1,5 +1,6 @@
 // Checks that an edit of the local node passes the checks of a join, with or without a node.
 
+#include "engine/app_protocols/tags.h"
 #include "tests/engine/session/live/laptop.h"
 
 namespace swimscope::session {
@@ -188,6 +189,86 @@ TEST(NewCluster, ChecksAnEditAgainstThePeersThatHaveJoined) {
     program.submit(laptop.cluster, swim::Join{{"10.9.0.1"}});
     ASSERT_TRUE(laptop.awaitState(StateKind::Joined));
     EXPECT_FALSE(laptop.execute(SetMetaCommand{base::toBytes("{,}")}).ok);
+}
+
+sim::ClusterOptions serfClusterWithTags(const app_protocols::Tags& tags) {
+    sim::ClusterOptions options = serfCluster();
+    options.meta = [tags](sim::HostId) { return app_protocols::encodeTagMap(tags); };
+    return options;
+}
+
+TEST(TagEdit, CannotClaimAServerRoleOrAnotherDatacenter) {
+    Laptop laptop(serfClusterWithTags({{"role", "node"}, {"dc", "eu1"}}));
+    laptop.join();
+    const auto readMeta = [&laptop] {
+        laptop.cluster.runFor(5s);
+        return base::toBytes(laptop.cluster.node(2)->find("laptop")->identity->meta());
+    };
+    const base::Bytes before = readMeta();
+    const std::pair<app_protocols::Tags, std::string> cases[] = {
+        {{{"role", "consul"}},
+         "The tag role=consul makes agents treat the local node as a server."},
+        {{{"role", "node"}, {"dc", "us1"}},
+         "Cannot set tags: Consul ignores a node tagged role=node unless it is also tagged "
+         "dc=eu1."}};
+    for (const auto& [tags, error] : cases) {
+        for (const SessionCommand& edit :
+             {SessionCommand(SetTagsCommand{tags, /*confirmed=*/true}),
+              SessionCommand(SetMetaCommand{app_protocols::encodeTagMap(tags), true})}) {
+            const swim::CommandResult result = laptop.execute(edit);
+            EXPECT_FALSE(result.ok);
+            EXPECT_EQ(result.text.text().substr(0, error.size()), error);
+        }
+    }
+    EXPECT_EQ(readMeta(), before);
+    EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"role", "node"}, {"dc", "eu1"}}, true}).ok);
+    EXPECT_EQ(app_protocols::readTagsAsSerf(readMeta())["dc"], "eu1");
+}
+
+TEST(TagEdit, ThatEndsTheLastRiskStartsTheJoin) {
+    Laptop laptop(serfClusterWithTags({{"rpc_addr", "10.0.0.1:8400"}}));
+    laptop.settings.acceptedRisks.clear();
+    laptop.start();
+    ASSERT_TRUE(laptop.awaitState(StateKind::Refused));
+    EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"zone", "a"}, {"absent", ""}}}).ok);
+    laptop.cluster.runFor(10s);
+    EXPECT_EQ(laptop.state().plan->openRisks(), std::set{Risk::AddressTags});
+    EXPECT_EQ(laptop.host.nodeConnections, 0u);
+    EXPECT_TRUE(laptop.execute(SetTagsCommand{{{"rpc_addr", "10.9.0.1:1"}}}).ok);
+    EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); })) << laptop.transcript();
+}
+
+TEST(ForcedJoin, KeepsItsConsentAfterAConfirmedEditBeforeTheFirstMemberList) {
+    Program program(kPeerMeta, "");
+    Laptop laptop;
+    laptop.settings.seeds = {program.address.toString()};
+    laptop.start();
+    EXPECT_TRUE(laptop.execute(SetMetaCommand{base::toBytes("{,}"), /*confirmed=*/true}).ok);
+    program.start(laptop.cluster);
+    laptop.cluster.runFor(1min);
+    EXPECT_EQ(program.receivedMeta, Texts{"{,}"});
+}
+
+TEST(KeyEdit, FirstKeyJoinsAClusterThatHasRestartedWithEncryption) {
+    const base::Bytes key(16, 7);
+    Program encrypted("", "");
+    sim::ClusterOptions options = smallCluster();
+    options.nodes = 1;
+    Laptop laptop(options);
+    laptop.join();
+    laptop.cluster.runFor(2 * kJoinCrashWindow);
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{1}));
+    encrypted.address = laptop.cluster.addressOf(1);
+    encrypted.security.keyring = *wire::Keyring::create({}, key);
+    encrypted.start(laptop.cluster, sim::defaultHostName(1));
+    ASSERT_TRUE(laptop.await([&] { return laptop.state().kind == StateKind::Refused; }, 2min))
+        << laptop.transcript();
+    EXPECT_TRUE(laptop.state().text.english().starts_with(
+        "The cluster at " + encrypted.address.toString() + " is encrypted"));
+    EXPECT_TRUE(laptop.execute(KeysCommand{KeysCommand::Action::Add, key}).ok);
+    EXPECT_TRUE(laptop.await([&] { return laptop.state().kind == StateKind::Joined; }, 1min))
+        << laptop.transcript();
+    EXPECT_EQ(encrypted.peerNames, Texts{"laptop"});
 }
 
 }  // namespace

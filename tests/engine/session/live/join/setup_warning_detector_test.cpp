@@ -42,6 +42,7 @@ TEST(SetupWarnings, WarnsAboutUnspecifiedAddress) {
     SetupWarningDetector warnings(*base::Endpoint::parse("10.0.0.1:7946"));
     EXPECT_TRUE(containsText(warnings.onEvent(joined("b", "0.0.0.0:7946")),
                              "b advertises the wildcard address 0.0.0.0"));
+    EXPECT_FALSE(warnings.onEvent(joined("c", "[::]:7946"))) << "the warning is not repeated";
 }
 
 TEST(SetupWarnings, WarnsAboutUnrefutableSuspicion) {
