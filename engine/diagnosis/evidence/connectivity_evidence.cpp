@@ -18,6 +18,7 @@
 #include <map>
 #include <set>
 
+#include "engine/diagnosis/evidence/pool_key.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
 
@@ -30,15 +31,6 @@ constexpr Facts kFaultsThatFailLinks{
     Fact::PathLossy,        Fact::PathSlow,      Fact::AcksInBursts, Fact::LargePingsLost,
     Fact::PingLoss,         Fact::NoAck,         Fact::Unresponsive, Fact::MinorityKey,
     Fact::AddressContested, Fact::AllPathsLossy, Fact::Overloaded};
-
-/// Identifies a gossip pool. The groups of different pools are not expected to list each other.
-struct GossipPoolKey {
-    std::string product;
-    bool isServerPool = false;
-    std::string site;
-
-    auto operator<=>(const GossipPoolKey&) const = default;
-};
 
 class ConnectivityCollector {
 public:
@@ -401,19 +393,6 @@ private:
         return nullptr;
     }
 
-    GossipPoolKey makePoolKey(const MemberStatus& status) const {
-        const app_protocols::MemberRole& role = status.role();
-        GossipPoolKey key;
-        key.isServerPool = m_observed.productOf(status).isInServerPool(status.name(), role);
-        if (role.isAgent) {
-            key.product = role.product;
-        }
-        if (role.isAgent && !key.isServerPool) {
-            key.site = role.site();
-        }
-        return key;
-    }
-
     /// Returns the groups of the member views, from the gossip pool that has the most of them.
     /// Omits groups whose nodes all have a fault that separates them from their peers.
     NodeGroups findViewGroups() const {
@@ -425,7 +404,7 @@ private:
                 return findStatus(m_snapshot, name) != nullptr;
             });
             if (const MemberStatus* representative = findRepresentative(names)) {
-                byPool[makePoolKey(*representative)].push_back(std::move(names));
+                byPool[makePoolKey(m_observed, *representative)].push_back(std::move(names));
             }
         }
         const auto most = std::ranges::max_element(

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/diagnosis/evidence/evidence.h"
+#include "engine/diagnosis/evidence/pool_key.h"
 #include "engine/diagnosis/state/addresses.h"
 #include "engine/diagnosis/state/flapping.h"
 #include "engine/diagnosis/status/formatting.h"
@@ -238,6 +239,18 @@ private:
         }
     }
 
+    /// Returns true if `responder` is in another pool than the member, and does not gossip with
+    /// `lister`, which lists the member.
+    bool isInOtherPool(std::size_t responder, const MemberStatus& member,
+                       std::size_t lister) const {
+        const Partitions& partitions = m_observed.partitions;
+        if (partitions.groupIndex(responder) == partitions.groupIndex(lister)) {
+            return false;
+        }
+        const MemberStatus* sample = findPoolSample(m_snapshot, responder);
+        return sample && makePoolKey(m_observed, *sample) != makePoolKey(m_observed, member);
+    }
+
     void checkMissing(const MemberStatus& status, const ObserversByState& sides) {
         const bool isPartlyListed = !sides.absent.empty() && !sides.alive.empty();
         const bool isReportedDown = !sides.dead.empty() || !sides.left.empty();
@@ -252,6 +265,9 @@ private:
                                            : estimateAntiEntropyTime(m_snapshot.memberCount());
         std::vector<std::size_t> without;
         for (const std::size_t responder : sides.absent) {
+            if (isInOtherPool(responder, status, sides.alive.front())) {
+                continue;
+            }
             if (confirmConflict(m_snapshot, m_member, responder, sides.alive, timeout,
                                 m_rechecks)) {
                 without.push_back(responder);

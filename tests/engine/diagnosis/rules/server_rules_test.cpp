@@ -688,6 +688,19 @@ TEST(ServerRules, SummarizesLanAndWanPools) {
               0u);
 }
 
+TEST(ServerRules, PoolsAreNotExpectedToListEachOther) {
+    const ConsulPool secondDatacenter{
+        .running = {{"x1", {{"role", "node"}, {"dc", "dc2"}}},
+                    {"x2", {{"role", "consul"}, {"dc", "dc2"}, {"bootstrap", "1"}}}},
+        .leaders = {"x2"}};
+    for (const ConsulPool& other : {makeConsulServers(3, ".dc1"), secondDatacenter}) {
+        test::AnalyzerFixture scenario;
+        // Long enough for push/pull to complete the member lists of one pool.
+        pollConsul(scenario, {makeConsulServers(3), other}, /*rounds=*/60);
+        EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    }
+}
+
 TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(5);
