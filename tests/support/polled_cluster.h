@@ -73,7 +73,8 @@ private:
     poller::Poller m_poller;
 };
 
-inline const base::Endpoint kPollerAddress{base::IpAddress::v4(192, 0, 2, 1), 7946};
+/// The port differs from sim::kSimPort, which all simulated nodes use.
+inline const base::Endpoint kPollerAddress{base::IpAddress::v4(192, 0, 2, 1), 7950};
 
 /// A simulated cluster with an attached poller and a log of the poller's events.
 class PolledCluster {

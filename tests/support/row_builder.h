@@ -11,9 +11,9 @@
 /// Helpers that create member views by hand.
 namespace swimscope::test {
 
-/// Returns 10.0.0.NUMBER:7946.
+/// Returns 10.0.0.NUMBER with the port 7000 + NUMBER.
 inline base::Endpoint nodeAddress(std::uint8_t number) {
-    return {base::IpAddress::v4(10, 0, 0, number), 7946};
+    return {base::IpAddress::v4(10, 0, 0, number), static_cast<std::uint16_t>(7000 + number)};
 }
 
 inline poller::ViewRow makeRow(const std::string& name, const base::Endpoint& address,

@@ -12,7 +12,8 @@
 
 namespace swimscope::test {
 
-/// Derives a stable address from a node name.
+/// Derives a stable address from a node name. The port varies too, and is no product's default, so
+/// that code that uses the default port or the wrong node's port fails a test.
 inline base::Endpoint addressForName(const std::string& name) {
     std::uint32_t sum = 2166136261u;
     for (const char letter : name) {
@@ -21,7 +22,7 @@ inline base::Endpoint addressForName(const std::string& name) {
     return {
         base::IpAddress::v4(10, static_cast<std::uint8_t>(sum >> 16),
                             static_cast<std::uint8_t>(sum >> 8), static_cast<std::uint8_t>(sum)),
-        7946};
+        static_cast<std::uint16_t>(6000 + sum % 997)};
 }
 
 /// Fluent builder for member views. Example:

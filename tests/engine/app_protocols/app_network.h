@@ -50,14 +50,15 @@ struct TestAppNode {
 };
 
 /// In-memory network of AppNodes that runs in virtual time. The caller selects each node's
-/// protocol.
+/// protocol. Each node has another port, so that a message with the wrong node's port is lost.
 class AppNetwork {
 public:
     TestAppNode& add(const std::string& name, std::string_view protocol,
                      std::vector<base::Bytes> keys = {}) {
         auto testNode = std::make_unique<TestAppNode>();
         const auto number = static_cast<std::uint8_t>(m_nodes.size() + 1);
-        testNode->address = {base::IpAddress::v4(10, 0, 0, number), 7946};
+        testNode->address = {base::IpAddress::v4(10, 0, 0, number),
+                             static_cast<std::uint16_t>(7946 + number)};
         swim::Options options = swim::Options::preset(swim::Timing::Local);
         options.name = name;
         options.advertise = testNode->address;

@@ -83,14 +83,14 @@ private Q_SLOTS:
     void addsCellTermToExistingFilter() {
         applyEvents(m_builder.joined("a").joined("b").suspected("b", "a"));
         NodeTableView& table = m_window->pages.nodes().table();
-        m_window->pages.nodes().setFilter("7946");
+        m_window->pages.nodes().setFilter("10.");
         table.setCurrentIndex(
             m_window->nodes.index(m_window->nodes.findRow("b"), NodeTableModel::StateColumn));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {
             findAction(menu, "Filter by state:suspect")->trigger();
         }));
         QCOMPARE(m_window->pages.nodes().findChild<QLineEdit*>()->text(),
-                 QStringLiteral("7946 state:suspect"));
+                 QStringLiteral("10. state:suspect"));
         QCOMPARE(m_window->nodes.rowCount(), 1);
         table.setCurrentIndex(m_window->nodes.index(0, NodeTableModel::TimeInState));
         QVERIFY(withMenu(rightClick(table), [](QMenu& menu) {

@@ -13,6 +13,7 @@
 #include "engine/events/event_record.h"
 #include "tests/gui/support/member_list_status.h"
 #include "tests/support/feed_source.h"
+#include "tests/support/view_builder.h"
 
 namespace swimscope::gui::test {
 
@@ -20,11 +21,16 @@ namespace swimscope::gui::test {
 /// time.
 constexpr base::WallTime kStart = base::fromUnixMilliseconds(1767323045000);
 
+/// Returns the address that the builders give to a node. Each node has another IP address and port.
+inline QString addressTextOf(const std::string& name) {
+    return QString::fromStdString(swimscope::test::addressForName(name).toString());
+}
+
 inline swim::Member member(const std::string& name, swim::State state = swim::State::Alive,
                            std::uint32_t incarnation = 1, const std::string& meta = {}) {
     swim::Member row;
-    row.identity = swim::Identity::create(
-        {name, {base::IpAddress::v4(10, 0, 0, 1), 7946}, base::asBytes(meta)});
+    row.identity =
+        swim::Identity::create({name, swimscope::test::addressForName(name), base::asBytes(meta)});
     row.state = state;
     row.incarnation = incarnation;
     return row;

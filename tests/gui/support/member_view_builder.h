@@ -17,12 +17,12 @@ namespace swimscope::gui::test {
 class MemberViewBuilder {
 public:
     explicit MemberViewBuilder(std::string observer) {
+        m_view.address = swimscope::test::addressForName(observer);
         m_view.observer = std::move(observer);
-        m_view.address = {base::IpAddress::v4(10, 0, 0, 1), 7946};
     }
     MemberViewBuilder& add(const std::string& name, wire::NodeState state = wire::NodeState::Alive,
                            std::uint32_t incarnation = 1, const std::string& meta = {}) {
-        auto record = wire::Identity::create(name, {base::IpAddress::v4(10, 0, 0, 1), 7946},
+        auto record = wire::Identity::create(name, swimscope::test::addressForName(name),
                                              base::toBytes(std::string_view(meta)), {});
         m_view.rows.edit().push_back({std::move(record), incarnation, state});
         return *this;

@@ -98,7 +98,7 @@ TEST(PollRound, SummaryListsFailures) {
     round.addUnusable("nowhere.example", base::verbatim("DNS lookup failed"));
     EXPECT_EQ(
         round.summary({}).english(),
-        "No node responded: 10.0.0.1:7946: connection refused; nowhere.example: DNS lookup failed");
+        "No node responded: 10.0.0.1:7001: connection refused; nowhere.example: DNS lookup failed");
     EXPECT_FALSE(round.hasAnyResponse());
 }
 

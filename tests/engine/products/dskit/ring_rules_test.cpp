@@ -41,7 +41,10 @@ TEST(RingRules, ReapedInstanceHasRowUntilItIsForgotten) {
         ring.instance("gone", "10.0.0.2:9095", kRingActive, "", kRingStart);
     });
     EXPECT_EQ(scenario.status().find("gone"), nullptr) << "the process may be running";
-    const ProbeRequest poll{Probe::AddressPoll, "gone", *base::Endpoint::parse("10.0.0.2:7946")};
+    // The ring has no gossip port, so the poll uses that of the first responding node.
+    const ProbeRequest poll{Probe::AddressPoll,
+                            "gone",
+                            {base::IpAddress::v4(10, 0, 0, 2), test::addressForName("a").port}};
     EXPECT_EQ(scenario.status().probeRequests, std::vector{poll});
     scenario.feedNoResponse("gone", poller::FetchError::Refused);
     EXPECT_EQ(scenario.text(test::findCause("ring-unhealthy")),

@@ -179,7 +179,7 @@ TEST_F(SummaryTables, KeepsTheLastMetadataAndRingTags) {
     emit(5s, makeStatus({{member.identity(), evaluation}}));
     commit(10s);
     const NodeLane lane = readAll().nodes.at(0);
-    EXPECT_EQ(lane.address, "10.0.0.1:7946");
+    EXPECT_EQ(lane.address, "10.0.0.1:7001");
     EXPECT_EQ(lane.tags, (app_protocols::Tags{{"dc", "eu"}, {"zone", "z1"}}));
     EXPECT_EQ(lane.intervals.size(), 1U);
 }

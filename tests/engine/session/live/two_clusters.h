@@ -35,8 +35,10 @@ public:
         m_network.drainActions(m_id);
     }
 
+    /// Each host has another port, and none has the laptop's.
     static base::Endpoint addressOf(int hostNumber) {
-        return {base::IpAddress::v4(10, 8, 0, static_cast<std::uint8_t>(hostNumber)), kDefaultPort};
+        return {base::IpAddress::v4(10, 8, 0, static_cast<std::uint8_t>(hostNumber)),
+                static_cast<std::uint16_t>(7000 + hostNumber)};
     }
 
     void submit(swim::Command command) {

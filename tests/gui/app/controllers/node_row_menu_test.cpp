@@ -74,7 +74,7 @@ private Q_SLOTS:
                 keys.insert(key);
             }
         }));
-        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(QApplication::clipboard()->text(), addressTextOf("b"));
     }
 
     void submenuActsOnItsNodeAndMenuBarOnTheSelection() {

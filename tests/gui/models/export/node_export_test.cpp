@@ -34,7 +34,7 @@ private Q_SLOTS:
                 .take());
         const QJsonObject node = exported(model, "x");
         QCOMPARE(node["node"].toString(), QStringLiteral("x"));
-        QCOMPARE(node["address"].toString(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(node["address"].toString(), addressTextOf("x"));
         QCOMPARE(node["since"].toString(), QStringLiteral("2026-01-02T03:04:06.500Z"));
         QCOMPARE(node["agree"].toInt(), 1);
         QCOMPARE(node["observers"].toInt(), 2);

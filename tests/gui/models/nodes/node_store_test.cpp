@@ -43,7 +43,7 @@ private Q_SLOTS:
         applyEvents(events.started("me").joined("me").after(250).joined("web-1", 3, "hello"));
         QCOMPARE(m_store.size(), 2);
         QVERIFY(node("me").isLocal);
-        QCOMPARE(node("web-1").addressText(), QStringLiteral("10.0.0.1:7946"));
+        QCOMPARE(node("web-1").addressText(), swimscope::gui::test::addressTextOf("web-1"));
         QCOMPARE(node("web-1").status.incarnation(), 3u);
         QCOMPARE(node("web-1").since, kStart + 250ms);
         QCOMPARE(node("web-1").history.size(), std::size_t(1));

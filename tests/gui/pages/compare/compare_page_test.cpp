@@ -109,7 +109,9 @@ private Q_SLOTS:
 
     void labelsGeneratedNamesWithTheAddress() {
         pollHealthyCluster("01MBBVZZTW7X4C69SKC8NVVKZ%1", 1);
-        QCOMPARE(matrixText().count("10.0.0.1:7946"), 2);
+        QCOMPARE(
+            matrixText().count(swimscope::gui::test::addressTextOf("01MBBVZZTW7X4C69SKC8NVVKZ1")),
+            2);
     }
 
     void describesAndExportsACellOfAPartition() {

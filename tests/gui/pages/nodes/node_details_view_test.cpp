@@ -64,7 +64,7 @@ private Q_SLOTS:
         m_view->setNode("web-1");
         QCOMPARE(text("nodeName"), QStringLiteral("web-1"));
         QCOMPARE(text("nodeIncarnation"), "4");
-        QVERIFY(text("nodeAddress").contains("10.0.0.1:7946"));
+        QVERIFY(text("nodeAddress").contains(swimscope::gui::test::addressTextOf("web-1")));
         QCOMPARE(bannerText(), QString());
         QCOMPARE(text("metaValue"), QStringLiteral("hello"));
     }

@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(field().property("validity").toString(), QStringLiteral("incomplete"));
         QVERIFY(m_view->findChild<QLabel*>("filterError")->text().contains("state:"));
         QCOMPARE(m_model->rowCount(), 2);
-        field().setText("7946");
+        field().setText("10.");
         QCOMPARE(field().property("validity").toString(), QStringLiteral("valid"));
         QCOMPARE(m_model->rowCount(), 2);
         field().setText("xyz");

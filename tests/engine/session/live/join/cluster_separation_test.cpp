@@ -306,7 +306,9 @@ TEST(MergeOption, DoesNotOutlastAFailedCommand) {
     ASSERT_TRUE(world.awaitLaptopInA());
     world.find(1)->stop();
     laptop.cluster.runFor(20s);
-    EXPECT_FALSE(laptop.execute(JoinCommand{{"10.8.0.2"}, /*allowMerge=*/true}).ok);
+    EXPECT_FALSE(
+        laptop.execute(JoinCommand{{ClusterAgent::addressOf(2).toString()}, /*allowMerge=*/true})
+            .ok);
     world.start(1, 'b', "x1");
     world.start(2, 'b', "x2");
     EXPECT_TRUE(laptop.awaitState(StateKind::Refused)) << laptop.transcript();
