@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -92,6 +93,14 @@ public:
             }
         }
         return nullptr;
+    }
+    /// Returns the code and subject of every current finding, such as "dead n-0005".
+    std::set<std::string> listFindings() const {
+        std::set<std::string> keys;
+        for (const diagnosis::Finding& finding : status().findings) {
+            keys.insert(std::string(diagnosis::causeName(finding.cause)) + " " + finding.subject);
+        }
+        return keys;
     }
     /// Returns all findings recorded so far, for failure messages.
     std::string dump() const {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,9 +22,26 @@
 namespace swimscope::test {
 
 /// Feeds hand-made inputs to an analyzer on a virtual clock and inspects its findings.
+///
+/// Lookups are exact, like the calls of a strict mock. If a finding is active during find(), text()
+/// or count(), the test must at some time get it from one of these or from findings(), or name it
+/// in allowFindings(). Otherwise the destructor fails the test.
 class AnalyzerFixture {
 public:
     using ViewEditor = std::function<void(ViewBuilder&)>;
+
+    ~AnalyzerFixture() {
+        for (const auto& [key, title] : m_activeDuringLookup) {
+            EXPECT_TRUE(m_expected.contains(key))
+                << "Unexpected finding \"" << key << "\": " << title;
+        }
+    }
+
+    /// Accepts findings that are true in the scenario, but that the test does not look up. Each key
+    /// is the code and the subject, if there is one: "dead a-02" or "unreachable".
+    void allowFindings(const std::set<std::string>& keys) {
+        m_expected.insert(keys.begin(), keys.end());
+    }
 
     base::Instant now() const { return m_now; }
     AnalyzerFixture& wait(base::Duration duration) {
@@ -94,9 +113,8 @@ public:
     }
     /// Returns the active findings. The elements stay valid until they change.
     const std::vector<diagnosis::Finding>& findings() {
-        std::vector<diagnosis::Finding> active = status().findings;
-        if (active != m_active) {
-            m_active = std::move(active);
+        for (const diagnosis::Finding& finding : updateActive()) {
+            m_expected.insert(keyOf(finding));
         }
         return m_active;
     }
@@ -113,8 +131,9 @@ public:
     }
     /// Returns the first finding with this cause, or null.
     const diagnosis::Finding* find(diagnosis::CauseCode kind) {
-        for (const diagnosis::Finding& finding : findings()) {
+        for (const diagnosis::Finding& finding : beginLookup()) {
             if (finding.cause == kind) {
+                m_expected.insert(keyOf(finding));
                 return &finding;
             }
         }
@@ -127,15 +146,18 @@ public:
     }
     std::size_t count(diagnosis::CauseCode kind) {
         std::size_t count = 0;
-        for (const diagnosis::Finding& finding : findings()) {
-            count += finding.cause == kind ? 1 : 0;
+        for (const diagnosis::Finding& finding : beginLookup()) {
+            if (finding.cause == kind) {
+                m_expected.insert(keyOf(finding));
+                ++count;
+            }
         }
         return count;
     }
     /// Returns all findings with their evidence, for failure messages.
     std::string dump() {
         std::string text;
-        for (const diagnosis::Finding& finding : findings()) {
+        for (const diagnosis::Finding& finding : updateActive()) {
             text += std::string(diagnosis::causeName(finding.cause)) + ": " +
                     finding.text.english() + "\n";
             for (const std::string& line : base::english(finding.evidence)) {
@@ -146,8 +168,30 @@ public:
     }
 
 private:
+    static std::string keyOf(const diagnosis::Finding& finding) {
+        const std::string code = diagnosis::causeName(finding.cause);
+        return finding.subject.empty() ? code : code + " " + finding.subject;
+    }
+
+    const std::vector<diagnosis::Finding>& updateActive() {
+        std::vector<diagnosis::Finding> active = status().findings;
+        if (active != m_active) {
+            m_active = std::move(active);
+        }
+        return m_active;
+    }
+    const std::vector<diagnosis::Finding>& beginLookup() {
+        for (const diagnosis::Finding& finding : updateActive()) {
+            m_activeDuringLookup.try_emplace(keyOf(finding), finding.text.english());
+        }
+        return m_active;
+    }
+
     diagnosis::Analyzer m_analyzer{products::all()};
     std::vector<diagnosis::Finding> m_active;
+    /// The title of each finding, by keyOf().
+    std::map<std::string, std::string> m_activeDuringLookup;
+    std::set<std::string> m_expected;
     base::Instant m_now = base::Instant{} + std::chrono::seconds(100);
 };
 

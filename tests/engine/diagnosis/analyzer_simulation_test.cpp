@@ -170,7 +170,7 @@ TEST(AnalyzerSimulation, KilledMemberBecomesSuspectThenDead) {
         EXPECT_TRUE(analysis.waitForFinding(CauseCode::Dead, "n-0005", 30s)) << analysis.dump();
         EXPECT_TRUE(analysis.status().find("n-0005")->history()->firstSuspicion) << analysis.dump();
         EXPECT_FALSE(analysis.status().find("n-0005")->suspectedBy().empty()) << analysis.dump();
-        EXPECT_EQ(analysis.find(CauseCode::Partition), nullptr) << analysis.dump();
+        EXPECT_EQ(analysis.listFindings(), std::set<std::string>{"dead n-0005"}) << analysis.dump();
     }
 }
 
@@ -184,6 +184,8 @@ TEST(AnalyzerSimulation, ReportsPartitionWithBothGroups) {
         ASSERT_TRUE(analysis.waitForFinding(CauseCode::Partition, "cluster", 60s))
             << analysis.dump();
         analysis.run(20s);
+        EXPECT_EQ(analysis.listFindings(), std::set<std::string>{"partition cluster"})
+            << analysis.dump();
         const Finding* split = analysis.find(CauseCode::Partition);
         ASSERT_NE(split, nullptr) << analysis.dump();
         EXPECT_EQ(split->text.english(), "Network partition: 2 groups (6 + 4 nodes)");
@@ -200,6 +202,8 @@ TEST(AnalyzerSimulation, ReportsDirectionOfOneWayLink) {
         analysis.run(15s);
         ASSERT_TRUE(analysis.polled.cluster.apply(sim::Cut{2, 3, /*oneWay=*/true}));
         ASSERT_TRUE(analysis.waitForFinding(CauseCode::LinkOneWay, "n-0002>n-0003", 60s))
+            << analysis.dump();
+        EXPECT_EQ(analysis.listFindings(), std::set<std::string>{"link-one-way n-0002>n-0003"})
             << analysis.dump();
         EXPECT_EQ(analysis.find(CauseCode::LinkOneWay)->text.english(),
                   "One-way link: packets from n-0002 to n-0003 are dropped");

@@ -250,6 +250,7 @@ TEST(Analyzer, DroppedUnidentifiedViewNoLongerVotesForAProduct) {
 
 TEST(Analyzer, SurvivorIsNotReportedAsALoneNode) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"dead b"});
     scenario.feed(NodeCountExpected{2});
     for (int round = 0; round < 10; ++round) {
         scenario.wait(5s).feedNoResponse("b", poller::FetchError::Refused);
@@ -1116,6 +1117,7 @@ TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {
 
 TEST(Analyzer, LocalNodeWithoutPeersMarksNoNodeDead) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"unreachable"});
     const auto now = base::WallTime(1000h);
     scenario.feed(WallClockSynced{now});
     scenario.feed(
@@ -1409,6 +1411,8 @@ TEST(Analyzer, SimultaneousOutageIsNotRollingRestart) {
 
 TEST(Analyzer, DeadNodesSupersedeFlapping) {
     AnalyzerFixture scenario;
+    scenario.allowFindings(
+        {"dead a-02", "dead a-03", "dead a-04", "dead a-05", "dead whole cluster"});
     const auto all = memberNames("a", 5);
     scenario.pollRound(all);
     for (std::uint32_t i = 1; i < 18; ++i) {
@@ -1649,6 +1653,7 @@ TEST(Analyzer, WrongAddressIsNotReportedAsIsolation) {
 
 TEST(Analyzer, ReportsDuplicateIdAndSimilarNames) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"no-quorum dc1"});
     scenario.pollAll({"web-1", "WEB-1"}, [](ViewBuilder& view) {
         for (const char* name : {"web-1", "WEB-1"}) {
             view.alive(name).tags({{"role", "node"}, {"dc", "dc1"}, {"id", "1111-2222"}});
@@ -1685,25 +1690,23 @@ TEST(Analyzer, RestartsUnderNewNamesAreOneCrashLoop) {
     EXPECT_EQ(scenario.findings()[0].cause, CauseCode::CrashLoop);
 }
 
+/// Moves node b3 to the address of a2.
+void reuseAddressOfA2(ViewBuilder& view) {
+    const std::string address = test::addressForName("a2").toString();
+    view.alive("b3").address(address);
+    if (view.build()->observer == "b3") {
+        view.polledAddress(address);
+    }
+}
+
 /// Stops node a2 and then adds nodes b1 and b3. Node b3 reuses the address of a2.
 void mergeAtReusedAddress(AnalyzerFixture& scenario) {
-    const auto addAt = [](ViewBuilder& view, const char* name, const char* address) {
-        view.alive(name).address(address);
-    };
-    const auto before = [&](ViewBuilder& view) {
-        addAt(view, "a1", "10.0.0.1:7946");
-        addAt(view, "a2", "10.0.0.2:7946");
-    };
-    scenario.pollRound({"a1", "a2"}, before);
+    scenario.pollRound({"a1", "a2"});
     scenario.status();
     scenario.wait(5s).feedNoResponse("a2", poller::FetchError::Refused);
-    scenario.pollRound({"a1"}, before);
+    scenario.pollRound({"a1"}, [](ViewBuilder& view) { view.alive("a2"); });
     scenario.status();
-    scenario.wait(5s).pollRound({"a1", "b1", "b3"}, [&](ViewBuilder& view) {
-        addAt(view, "a1", "10.0.0.1:7946");
-        addAt(view, "b1", "10.0.0.7:7946");
-        addAt(view, "b3", "10.0.0.2:7946");
-    });
+    scenario.wait(5s).pollRound({"a1", "b1", "b3"}, reuseAddressOfA2);
 }
 
 TEST(Analyzer, JoinAtReusedAddressIsOnlyPossibleMerge) {
@@ -1719,11 +1722,7 @@ TEST(Analyzer, MergeIsNoLongerCheckedOnceItsEvidenceExpires) {
     mergeAtReusedAddress(scenario);
     ASSERT_TRUE(scenario.find(CauseCode::Merged));
     for (int round = 0; round < 800 && scenario.find(CauseCode::Merged); ++round) {
-        scenario.wait(5s).pollRound({"a1", "b1", "b3"}, [](ViewBuilder& view) {
-            view.alive("a1").address("10.0.0.1:7946");
-            view.alive("b1").address("10.0.0.7:7946");
-            view.alive("b3").address("10.0.0.2:7946");
-        });
+        scenario.wait(5s).pollRound({"a1", "b1", "b3"}, reuseAddressOfA2);
     }
     const auto resolved = scenario.resolvedFindings();
     ASSERT_FALSE(resolved.empty());
@@ -1758,6 +1757,7 @@ TEST(Analyzer, RefusingNodeIsNotDeadWhilePeersReportAlive) {
 
 TEST(Analyzer, RefusedConnectionsAreNotConnectionLoss) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"dead a", "dead b", "dead c"});
     const std::vector<std::string> all = {"a", "b", "c"};
     scenario.pollRound(all);
     scenario.status();

@@ -390,6 +390,7 @@ TEST(LinkMatrix, FailedRowIsBlockedUdpUntilTheNodeIsSuspected) {
 
 TEST(LinkMatrix, IgnoresLinksToDeadNodes) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected a-04"});
     const auto all = memberNames("a", 4);
     scenario.pollAll({"a-01", "a-02", "a-03"}, [](ViewBuilder& view) { view.dead("a-04"); });
     for (int i = 0; i < 2; ++i) {
@@ -461,6 +462,7 @@ void observeCutOffClients(AnalyzerFixture& scenario, const std::vector<std::stri
 
 TEST(HostLinks, AnUnverifiedDeathIsAnEffectUnlessItPersists) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"unreachable"});
     observeCutOffClients(scenario, {"a", "b"});
     ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
     ASSERT_TRUE(scenario.find(CauseCode::LinkBroken)) << scenario.dump();
@@ -476,6 +478,7 @@ TEST(HostLinks, AnUnverifiedDeathIsAnEffectUnlessItPersists) {
 TEST(HostLinks, AHostIsNotDownUntilTheOtherPollsHaveEnded) {
     for (const bool areLinksBroken : {false, true}) {
         AnalyzerFixture scenario;
+        scenario.allowFindings({"suspected y", "unreachable"});
         scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
         const auto listNodes = [](test::ViewBuilder& view) {
             view.row("x", wire::NodeState::Alive, 1);
@@ -501,6 +504,7 @@ TEST(HostLinks, AHostIsNotDownUntilTheOtherPollsHaveEnded) {
 
 TEST(HostLinks, OneLateIndirectAckExplainsAllSilentNodes) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected", "suspected y", "unreachable"});
     scenario.feed(LocalAddressesFound{{test::addressForName("b").ip}});
     for (int round = 0; round < 8; ++round) {
         scenario.pollRound({"a", "b"}, [](test::ViewBuilder& view) {
@@ -521,6 +525,7 @@ TEST(HostLinks, OneLateIndirectAckExplainsAllSilentNodes) {
 
 TEST(HostLinks, OneBrokenLinkAmongManyDoesNotExplainADeadNode) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"unreachable"});
     observeCutOffClients(scenario, {"a", "b", "c", "d"});
     EXPECT_TRUE(scenario.find(CauseCode::LinkBroken)) << scenario.dump();
     EXPECT_EQ(scenario.text(CauseCode::Suspected), "Node reported dead: y (not verified)")

@@ -638,6 +638,7 @@ INSTANTIATE_TEST_SUITE_P(Seeds, LargeAccount, testing::Values(1));
 
 TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"too-few-nodes"});
     scenario.feed(NodeCountExpected{3});
     for (int round = 0; round < 4; ++round) {
         scenario.wait(5s).feedNoResponse("b", poller::FetchError::TimedOut);

@@ -51,6 +51,7 @@ TEST_F(AgentRules, OfTwoLoneNodesTheAgentIsTheOneThatHasNotJoined) {
 }
 
 TEST_F(AgentRules, NothingListensOnlyAfterARefusal) {
+    scenario.allowFindings({"unreachable seeds"});
     poll({{"a", "b"}}, poller::FetchError::TimedOut);
     EXPECT_EQ(scenario.text(CauseCode::NothingListens), "");
     EXPECT_NE(scenario.status().headline.health, Health::Healthy);

@@ -92,7 +92,7 @@ TEST(IdentityRules, LocalNodeDoesNotAffectLoopbackCluster) {
         view.alive("a-01").address("127.0.0.1:7001");
         view.alive("a-02").address("127.0.0.1:7002");
         view.alive("us").address("192.0.2.2:7946");
-        view.polledAddress("127.0.0.1:7001");
+        view.polledAddress(view.build()->observer == "a-01" ? "127.0.0.1:7001" : "127.0.0.1:7002");
     });
     EXPECT_EQ(scenario.count(CauseCode::BadAdvertiseAddress), 0u) << scenario.dump();
 }
@@ -360,6 +360,7 @@ TEST(IdentityRules, LoadBalancerThatIsNotPolledAgainIsNoLongerChecked) {
 
 TEST(IdentityRules, NodeThatNoLongerListsItselfIsNotBehindLoadBalancer) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"left-but-running c"});
     scenario.pollRound({"a", "b", "c"}).status();
     for (int i = 0; i < 4; ++i) {
         scenario.wait(5s).pollRound({"a", "b"}, [](ViewBuilder& view) { view.left("c"); });
@@ -406,6 +407,7 @@ TEST(IdentityRules, LanAndWanPoolsOfOneServerDoNotConflict) {
 
 TEST(IdentityRules, DuplicateIdExplainsThatTheAgentsOmitEachOther) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"no-quorum dc1"});
     for (int round = 0; round < 30; ++round) {
         scenario.wait(5s);
         for (const std::string observer : {"a", "b", "x", "y"}) {
@@ -496,6 +498,7 @@ TEST(IdentityRules, ReportsMulticastAndBroadcastAddressesFromOneMemberList) {
 
 TEST(IdentityRules, BlamesNoSingleNodeIfNoAdvertiseAddressResponds) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"bad-advertise-address cluster"});
     for (int round = 0; round < 8; ++round) {
         scenario.wait(5s)
             .pollRound({"a", "b", "c"},

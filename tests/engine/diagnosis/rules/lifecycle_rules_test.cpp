@@ -64,6 +64,7 @@ TEST_F(LifecycleRules, NodeThatAnswersAnythingIsNotDead) {
 }
 
 TEST_F(LifecycleRules, MassFailureAfterRollingRestartIsCritical) {
+    allowFindings({"dead d", "dead e", "dead f"});
     for (const char* name : {"a", "b", "c"}) {
         runRound({name});
         runRound({});
@@ -74,6 +75,7 @@ TEST_F(LifecycleRules, MassFailureAfterRollingRestartIsCritical) {
 }
 
 TEST_F(LifecycleRules, MassFailureAlsoCountsNodesThatAreDownForAnotherCause) {
+    allowFindings({"dead d", "dead e", "dead f", "hung c"});
     for (int round = 0; round < 4; ++round) {
         feedNoResponse("c", FetchError::Unresponsive);
         wait(5s);
@@ -176,6 +178,7 @@ TEST(JointFailure, NamesTheGroupWhileOnlySomeNodesAreVerified) {
 }
 
 TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
+    allowFindings({"unreachable"});
     for (int round = 0; round < 3; ++round) {
         wait(5s)
             .feedNoResponse("e", FetchError::TimedOut)
@@ -187,6 +190,7 @@ TEST_F(LifecycleRules, FirstOfSeveralSilentHostsIsNotDead) {
 }
 
 TEST_F(LifecycleRules, LastOfSeveralSilentHostsIsDeadOnlyAfterRetest) {
+    allowFindings({"suspected", "suspected f"});
     runRound({"e", "f"}, NodeState::Dead, FetchError::TimedOut);
     const auto runRoundWithoutF = [this] {
         wait(5s).feedNoResponse("f", FetchError::TimedOut);

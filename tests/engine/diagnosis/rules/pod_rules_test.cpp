@@ -262,6 +262,7 @@ TEST(PodRules, FormerMemberAndSeparateGroupsAreNotUnjoinedPods) {
     EXPECT_EQ(former.count(CauseCode::PodNotJoined), 0u);
 
     test::AnalyzerFixture split;
+    split.allowFindings({"pod-not-joined pods"});
     split.feed(makePods({"a", "b", "c", "d", "e"}));
     pollPodGroups(split, {{"a", "b"}, {"c", "d"}, {"e"}});
     EXPECT_EQ(split.count(CauseCode::Partition), 1u) << split.dump();

@@ -69,6 +69,7 @@ TEST_F(ProtocolMismatchTest, ChecksOnceAndExpiresWhenTheNodeResponds) {
 }
 
 TEST_F(ProtocolMismatchTest, ChecksAgainWhenTheResponseChanges) {
+    m_scenario.allowFindings({"dead a-03"});
     m_scenario.feedNoResponse("a-03", FetchError::InvalidResponse);
     runChecksAgainstHttpServer();
     m_scenario.wait(5s).feedNoResponse("a-03", FetchError::Closed);

@@ -107,6 +107,8 @@ std::vector<std::string> takeServerChanges(test::AnalyzerFixture& scenario, Chan
 TEST(ServerRules, QuorumAdviceMentionsPartitionUnlessTheServersHaveExited) {
     for (const auto error : {poller::FetchError::TimedOut, poller::FetchError::Refused}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"dead s2", "dead s3", "dead whole cluster", "server-lost s2",
+                                "server-lost s3", "suspected"});
         ConsulPool pool = makeConsulServers(3);
         pollConsul(scenario, {pool});
         for (const std::string name : {"s2", "s3"}) {
@@ -137,6 +139,7 @@ ConsulPool loseQuorumAfterRemoval(test::AnalyzerFixture& scenario) {
 
 TEST(ServerRules, OnlyTheApiShowsAQuorumThatWasLostThroughRemovals) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"server-lost s2", "server-lost s3", "suspected s2", "suspected s3"});
     ConsulPool pool = loseQuorumAfterRemoval(scenario);
     EXPECT_TRUE(test::evidenceContains(scenario.find(findCause("no-quorum")),
                                        "The leader was not checked"));
@@ -158,6 +161,7 @@ TEST(ServerRules, OnlyTheApiShowsAQuorumThatWasLostThroughRemovals) {
 TEST(ServerRules, OutageInAPartitionNamesTheServerThatDoesNotRespond) {
     for (const bool hasApi : {true, false}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"partition cluster", "server-lost s2", "suspected s2"});
         ConsulPool first = makeConsulServers(3);
         ConsulPool second = first;
         pollConsul(scenario, {first});
@@ -277,6 +281,7 @@ TEST(ServerRules, SilentApiOfAStoppedAgentIsNoSecondIncident) {
     for (const bool isUrl : {false, true}) {
         for (const bool hasLeft : {false, true}) {
             test::AnalyzerFixture scenario;
+            scenario.allowFindings({"suspected c1"});
             ConsulPool pool = observeLeaderThroughClient(scenario);
             RaftQueried failure = makeRaftFailure("c1", /*isStalled=*/false);
             if (isUrl) {
@@ -414,6 +419,7 @@ TEST(ServerRules, PartitionNamesTheGroupOfTheLeader) {
 
 TEST(ServerRules, ServersLostWithTheQuorumBelongToItsIncidentUntilItEnds) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"no-quorum dc1"});
     ConsulPool pool = makeConsulServers(3);
     pollConsul(scenario, {pool});
     pool.depart("s2", pool.left);
@@ -473,6 +479,7 @@ TEST(ServerRules, AdvisesAnotherHostOnlyIfNoApiResponds) {
 
 TEST(ServerRules, LeaderFromTheApiOutweighsTheServerCount) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"server-lost s2", "server-lost s3"});
     ConsulPool pool = makeConsulServers(3);
     pollConsul(scenario, {pool});
     pool.answers = {makeRaftAnswer("s1", "s1", {"s1"})};
@@ -537,6 +544,7 @@ TEST(ServerRules, OutageSurvivesARestartOfTheObserver) {
         }
         pollConsul(before, {pool});
         test::AnalyzerFixture after;
+        after.allowFindings({"server-lost s2", "server-lost s3", "suspected s2", "suspected s3"});
         after.wait(before.now() - after.now()).feed(before.saveHistory());
         after.feed(RaftQueryingChanged{.isEnabled = true, .isStarting = true});
         const std::vector<RaftQueried> answers = std::exchange(pool.answers, {});
@@ -703,6 +711,7 @@ TEST(ServerRules, PoolsAreNotExpectedToListEachOther) {
 
 TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"bootstrap-mismatch dc1", "suspected s4"});
     ConsulPool pool = makeConsulServers(5);
     pollConsul(scenario, {pool});
     pool.depart("s5", pool.left);
@@ -803,6 +812,7 @@ TEST(ServerRules, LostQuorumRefersToAKnownFaultOnlyIfThatCoversItsServers) {
     using enum poller::FetchError;
     for (const auto error : {Unresponsive, Refused}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"dead s3", "hung s2", "hung s3", "hung whole cluster"});
         ConsulPool pool = makeConsulServers(3);
         pollConsul(scenario, {pool});
         pool.errors = {{"s2", Unresponsive}, {"s3", error}};
@@ -882,6 +892,7 @@ TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {
 
 TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"server-lost s2", "server-lost s3", "suspected"});
     ConsulPool pool = makeConsulServers(3);
     for (auto* list : {&pool.failed, &pool.left}) {
         pool.depart("s2", *list);
@@ -908,6 +919,7 @@ TEST(ServerRules, AdvisesNoRemovalWithoutQuorum) {
 
 TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"server-lost s3", "suspected s3"});
     ConsulPool pool = makeConsulServers(3);
     pool.leaders = {};
     pollConsul(scenario, {pool});
@@ -925,6 +937,8 @@ TEST(ServerRules, AdvisesNoRemovalIfNoLeaderWasAnnounced) {
 TEST(ServerRules, NoFindingAdvisesForceLeaveWithoutQuorum) {
     for (const bool hasQuorum : {true, false}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"server-lost s2", "server-lost s3", "suspected s2", "suspected s3",
+                                "suspected whole cluster"});
         ConsulPool pool = makeConsulServers(3);
         pool.running["watcher"] = {{"swimscope", "1.0"}};
         pollConsul(scenario, {pool});
@@ -963,6 +977,7 @@ TEST(ServerRules, RemovedServerIsOneLostServerAfterARestart) {
     pollConsul(before, {pool});
     before.status();
     test::AnalyzerFixture after;
+    after.allowFindings({"too-few-nodes"});
     after.feed(HistoryRestored{before.saveHistory().members}).feed(NodeCountExpected{3});
     pollConsul(after.pollRound({}), {pool});
     EXPECT_EQ(after.text(findCause("server-lost")), "Consul server lost in dc1: s3");
@@ -1131,6 +1146,7 @@ TEST(ServerRules, KeyThatWasMaskedInTheHistoryIsNotAChangedTag) {
 
 TEST(ServerRules, HungNomadServerCountsAgainstTheQuorum) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"unresponsive s3.eu"});
     const auto poll = [&](const std::vector<std::string>& observers, wire::NodeState second) {
         scenario.wait(5s).pollRound(observers, [second](test::ViewBuilder& view) {
             for (const std::string name : {"s1.eu", "s2.eu", "s3.eu"}) {
@@ -1182,6 +1198,7 @@ void pollWithDeadServers(test::AnalyzerFixture& scenario, const std::vector<std:
 
 TEST(ServerRules, AdvisesForceLeaveOfAServerOnlyWithALeaderAndStablePeers) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected s2"});
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     ASSERT_TRUE(scenario.find(CauseCode::Dead)) << scenario.dump();
@@ -1196,6 +1213,7 @@ TEST(ServerRules, AdvisesForceLeaveOfAServerOnlyWithALeaderAndStablePeers) {
 
 TEST(ServerRules, LostQuorumIsAFindingBesideThoseOfTheDeadServers) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"dead s3"});
     pollWithDeadServers(scenario, {});
     pollWithDeadServers(scenario, {"s3"});
     scenario.wait(1s).feedNoResponse("s2", poller::FetchError::Refused);
@@ -1212,6 +1230,7 @@ TEST(ServerRules, ReportsNoQuorumOnlyAfterContactingServersThatFailedBeforeMonit
     pool.failed = {"s2", "s3"};
     for (const bool isAddressKnown : {true, false}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"dead s2", "dead s3", "dead whole cluster", "suspected s3"});
         scenario.feed(UdpProbingChanged{true});
         pool.feed(scenario);
         scenario.pollRound({});
@@ -1251,6 +1270,7 @@ void pollWithSilentServers(test::AnalyzerFixture& scenario, int rounds,
 
 TEST(ServerRules, SilentServersCountAgainstTheQuorumOnceSuspect) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"unreachable"});
     pollWithSilentServers(scenario, 1, {}, {});
     pollWithSilentServers(scenario, 2, {"s2.eu", "s3.eu"}, {"s2.eu"});
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
@@ -1260,6 +1280,7 @@ TEST(ServerRules, SilentServersCountAgainstTheQuorumOnceSuspect) {
 
 TEST(ServerRules, ServerThatOnlyThisHostCannotReachCountsAsAlive) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected s2.eu", "unreachable"});
     pollWithSilentServers(scenario, 1, {}, {});
     pollWithSilentServers(scenario, 14, {"s2.eu", "s3.eu"}, {"s2.eu"});
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
@@ -1278,6 +1299,7 @@ TEST(ServerRules, ReportsScaleInAsAGracefulLeave) {
 
 TEST(ServerRules, UnjoinedServerDoesNotGetItsOwnServerCount) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"partition cluster"});
     const ConsulPool alone{.running = {{"s3", makeConsulServers(3).running["s3"]}}};
     pollConsul(scenario, {makeConsulServers(2), alone});
     EXPECT_EQ(scenario.count(findCause("no-quorum")), 0u) << scenario.dump();
@@ -1354,6 +1376,7 @@ TEST(ServerRules, ServersThatNeverMetAreNoSurplus) {
         pools.push_back({.running = {{name, tags}}, .leaders = {name}});
     }
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"no-quorum dc1"});
     pollConsul(scenario, pools);
     EXPECT_EQ(scenario.count(CauseCode::Partition), 1u) << scenario.dump();
     EXPECT_EQ(scenario.count(findCause("bootstrap-mismatch")), 0u) << scenario.dump();

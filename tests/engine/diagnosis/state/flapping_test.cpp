@@ -38,6 +38,7 @@ TEST(Flapping, DuplicateAddressExplainsRefutationsOfPeers) {
 
 /// Partitions the nodes a to f and then heals the partition, which raises their incarnations.
 void runPartition(AnalyzerFixture& scenario, std::uint32_t incarnation) {
+    scenario.allowFindings({"partition cluster"});
     const std::vector<std::string> all{"a", "b", "c", "d", "e", "f"};
     for (int round = 0; round < 6; ++round) {
         const bool isPartitioned = round == 2 || round == 3;

@@ -12,6 +12,9 @@ using namespace std::chrono_literals;
 std::string diagnoseLateUpdates(const std::string& late, std::uint32_t period,
                                 bool isRefuting = false) {
     test::AnalyzerFixture scenario;
+    if (isRefuting) {
+        scenario.allowFindings({"flapping"});
+    }
     for (std::uint32_t round = 0; round < 20; ++round) {
         scenario.wait(5s)
             .pollRound({"a", "b", "c", "d", "e"},

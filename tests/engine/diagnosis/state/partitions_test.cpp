@@ -93,6 +93,7 @@ TEST(Partitions, DeadMemberIsNotAGroup) {
 
 TEST(Partitions, SuspectedMemberIsNotAGroup) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected a-04"});
     const auto all = memberNames("a", 4);
     scenario.pollAll(all, [](ViewBuilder& view) {
         if (view.build()->observer != "a-04") {

@@ -98,6 +98,7 @@ TEST(ReplicaState, DoesNotCompareAMalformedPart) {
 TEST(ReplicaState, ForgetsTheCopyOfANodeThatIsNoLongerAReplica) {
     for (const base::Bytes& later : {base::Bytes(), test::RingBuilder("ring").build()}) {
         AnalyzerFixture scenario;
+        scenario.allowFindings({"ring-unavailable ingesters"});
         scenario.feed(WallClockSynced{kWall});
         const base::Bytes common = AlertmanagerBuilder().build();
         base::Bytes third =

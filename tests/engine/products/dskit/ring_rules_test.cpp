@@ -82,6 +82,7 @@ TEST(RingRules, DistinguishesStoppedHeartbeatFromSlowClock) {
 TEST(RingRules, TheConfiguredReplicationFactorDecidesWhetherWritesFail) {
     const auto findOutage = [](std::uint16_t factor, bool isThirdStopped) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"ring-unhealthy c"});
         scenario.feed(diagnosis::ConfiguredAgent{.replicationFactor = factor,
                                                  .replicationSetting = "common.rf"});
         pollRing(scenario, 4, [&](auto& ring, auto now) {
@@ -245,6 +246,7 @@ TEST(RingRules, OldCopyOfANodeThatPeersMarkDeadShowsIsolation) {
 
 TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected"});
     const base::Bytes state = makeRing("ring", {"a", "b", "c", "d", "e"}, scenario.now());
     scenario.pollRound({"a", "b", "c"}, [&](auto& view) { view.dead("d").dead("e").state(state); });
     EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 0u);
@@ -395,6 +397,7 @@ TEST(RingRules, ReportsTwoRunningProcessesWithOneInstanceId) {
 
 TEST(RingRules, RescheduledPodIsNoDuplicateOfItsPreviousProcess) {
     test::AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected w-0000000a"});
     pollSharedId(scenario, {"w-0000000a", "r"});
     for (int round = 0; round < 3; ++round) {
         pollSharedId(scenario, {"w-0000000b", "r"});
@@ -602,6 +605,7 @@ TEST(RingRules, SlowClockOfThisHostPutsNoHeartbeatInTheFuture) {
 TEST(RingRules, UnreachableAdvertiseAddressNeedsNoSuspicion) {
     for (const bool isReachable : {true, false}) {
         test::AnalyzerFixture scenario;
+        scenario.allowFindings({"load-balancer 10.9.9.9:7946"});
         const base::Bytes state = test::RingBuilder("collectors/ring")
                                       .instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart)
                                       .build();

@@ -64,6 +64,7 @@ TEST(SerfState, MarksOnlyALaggingEventClock) {
 
 TEST(SerfState, LagPersistsWhenAgentMissesRound) {
     AnalyzerFixture scenario;
+    scenario.allowFindings({"suspected s-02"});
     const auto all = memberNames("s", 3);
     const auto state = [](const std::string& observer) {
         return makeSerfState(observer == "s-02" ? 40 : 100);
