@@ -12,12 +12,22 @@
 namespace swimscope::session {
 namespace {
 
-/// A laptop that has joined programs, which relay nothing by themselves.
+/// A laptop that has joined programs, which relay nothing by themselves. Each has another port.
 struct Recipients : testing::Test {
+    using Names = std::vector<std::string>;
+
+    static Names listRecipients(const events::MessageRecord& message) {
+        Names names;
+        for (const events::RecipientResult& recipient : message.recipients) {
+            names.push_back(recipient.node);
+        }
+        return names;
+    }
     void joinPrograms(std::uint8_t count, const base::Bytes& state = {}) {
         for (std::uint8_t i = 1; i <= count; ++i) {
             Program& program = programs.emplace_back("", "");
-            program.address.ip = base::IpAddress::v4(10, 8, 0, i);
+            program.address = {base::IpAddress::v4(10, 8, 0, i),
+                               static_cast<std::uint16_t>(7000 + i)};
             program.state = state;
             program.start(laptop.cluster, "p" + std::to_string(i));
             if (i > 1) {
@@ -44,6 +54,29 @@ struct Recipients : testing::Test {
             program.submit(laptop.cluster, swim::SendBestEffort{"laptop", bytes});
             laptop.cluster.runFor(20ms);
         }
+    }
+    /// Returns the name of a program for each message that it has received since the last call.
+    Names takeReceivers() {
+        Names receivers;
+        for (Program& program : programs) {
+            receivers.insert(receivers.end(), program.messages.size(),
+                             program.node->options().name);
+            program.messages.clear();
+        }
+        return receivers;
+    }
+    /// Blocks a program until the laptop suspects it, and returns before it can refute.
+    void makeSuspect(const Program& program) {
+        const auto block = [&](bool enabled) {
+            for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
+                EXPECT_TRUE(laptop.cluster.apply(sim::Block{{program.id}, transport, enabled}));
+            }
+        };
+        const std::size_t earlier = laptop.all<swim::NodeSuspected>().size();
+        block(true);
+        ASSERT_TRUE(
+            laptop.await([&] { return laptop.all<swim::NodeSuspected>().size() > earlier; }));
+        block(false);
     }
     /// Returns the latest record of each message.
     std::vector<events::MessageRecord> listMessages() const {
@@ -101,12 +134,38 @@ struct Recipients : testing::Test {
 TEST_F(Recipients, BroadcastIsSentExactlyToTheNodesThatReceiveIt) {
     joinPrograms(6);
     const auto table = awaitTable(send(BroadcastCommand{payload}));
-    ASSERT_EQ(table.recipients.size(), programs.size());
+    ASSERT_EQ(listRecipients(table), (Names{"p1", "p2", "p3", "p4", "p5", "p6"}));
     for (std::size_t i = 0; i < programs.size(); ++i) {
         EXPECT_EQ(table.recipients[i].status(), programs[i].messages.empty()
                                                     ? events::RecipientStatus::Unknown
                                                     : events::RecipientStatus::Sent);
     }
+}
+
+TEST_F(Recipients, DirectMessageReachesOnlyItsAddresseeEvenIfSuspect) {
+    joinPrograms(3);
+    for (const bool isSuspect : {false, true}) {
+        for (const bool reliable : {true, false}) {
+            SCOPED_TRACE(testing::Message() << "suspect " << isSuspect << ", TCP " << reliable);
+            if (isSuspect) {
+                ASSERT_NO_FATAL_FAILURE(makeSuspect(programs[1]));
+            }
+            const swim::CommandId id =
+                send(SendCommand{.node = "p2", .payload = payload, .reliable = reliable});
+            EXPECT_EQ(listRecipients(awaitTable(id)), Names{"p2"});
+            EXPECT_EQ(awaitCounts(id), "Sent");
+            laptop.cluster.runFor(30s);
+            EXPECT_EQ(takeReceivers(), Names{"p2"});
+        }
+    }
+}
+
+TEST_F(Recipients, BroadcastListsASuspectPeer) {
+    joinPrograms(2);
+    ASSERT_NO_FATAL_FAILURE(makeSuspect(programs[1]));
+    const swim::CommandId id = send(BroadcastCommand{payload});
+    EXPECT_EQ(listRecipients(awaitTable(id)), (Names{"p1", "p2"}));
+    EXPECT_FALSE(programs[1].messages.empty());
 }
 
 TEST_F(Recipients, TableSortsNumbersByValue) {
@@ -118,7 +177,7 @@ TEST_F(Recipients, TableSortsNumbersByValue) {
 }
 
 TEST_F(Recipients, GroupHasOneTable) {
-    joinPrograms(2);
+    joinPrograms(3);
     const swim::CommandId group = send(SendCommand{"p1", payload});
     send(SendCommand{.node = "p2", .payload = payload, .group = group});
     sendFromFirstProgram();
@@ -127,6 +186,7 @@ TEST_F(Recipients, GroupHasOneTable) {
     EXPECT_EQ(awaitCounts(group), "Sent to 2 of 3, 1 failed");
     EXPECT_EQ(awaitTable(group).addressees, (std::vector<std::string>{"p1", "p2", "ghost"}));
     EXPECT_EQ(*awaitTable(group).payload, payload);
+    EXPECT_EQ(takeReceivers(), (Names{"p1", "p2"}));
 }
 
 TEST_F(Recipients, EqualBytesAfterADirectSendAreAnotherMessage) {
