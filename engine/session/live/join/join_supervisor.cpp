@@ -68,14 +68,14 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 JoinSupervisor::JoinSupervisor(CurrentSettings& settings, Environment& environment,
                                ClusterMonitor& monitor, EventOutbox& outbox,
                                JoinCrashDetector& crashes,
-                               const std::shared_ptr<KnownNodes>& formerMembers)
+                               const std::shared_ptr<KnownNodes>& sessionMembers)
     : m_settings(settings),
       m_environment(environment),
       m_monitor(monitor),
       m_outbox(outbox),
       m_crashes(crashes),
-      m_sessionMembers(formerMembers),
-      m_formerMembers(std::make_shared<KnownNodes>(*formerMembers)),
+      m_sessionMembers(sessionMembers),
+      m_candidateMembers(std::make_shared<KnownNodes>(*sessionMembers)),
       m_address(m_config, environment) {}
 
 // The phase
@@ -158,7 +158,7 @@ io::Task<> JoinSupervisor::runAttempt() {
     while (!isInPhase<Ended>()) {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
-                               .formerMembers = m_formerMembers,
+                               .formerMembers = formerMembers(),
                                .isFirstJoin = m_sessionMembers->isEmpty(),
                                .comparesSeeds = !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
@@ -180,7 +180,7 @@ io::Task<> JoinSupervisor::runAttempt() {
             if (!planned) {
                 continue;
             }
-            if (!provideNode(*planned, *m_formerMembers)) {
+            if (!provideNode(*planned, *formerMembers())) {
                 co_return;
             }
             const std::vector targets = listDialTargets(selector);
@@ -482,14 +482,14 @@ io::Task<> JoinSupervisor::runLeave() {
     swim::CommandResult& result = leave.result;
     const bool wasSent = result.elapsed.has_value();
     const bool hasJoined = std::get<Leaving>(m_phase).hasJoined ? !isRefused : m_peers.hadPeers();
-    const bool needsAck = m_node ? wasSent : m_peers.hasRespondingPeer(*m_formerMembers);
-    base::LocalizedText summary = base::phrase("Left the cluster.");
     if (!wasSent && !hasJoined) {
-        result = makeResult(
-            true,
-            base::phrase("No leave message was needed because the local node had not joined."));
-        summary = base::phrase("Session ended without joining a cluster.");
-    } else if (!leave.isAcked && !m_address.isOnline()) {
+        const base::Phrase text =
+            base::phrase("No leave message was needed because the local node had not joined.");
+        endLeave(makeResult(true, text), base::phrase("Session ended without joining a cluster."));
+        co_return;
+    }
+    const bool needsAck = m_node ? wasSent : m_peers.hasRespondingPeer(*formerMembers());
+    if (!leave.isAcked && !m_address.isOnline()) {
         result.ok = false;
         result.text = base::phrase(
             "Cannot send the leave message: this host has no network connection. Peers will mark "
@@ -499,7 +499,12 @@ io::Task<> JoinSupervisor::runLeave() {
         result.text = base::phrase(
             "No peer acknowledged the leave message. Peers may mark the local node as dead.");
     }
-    m_phase = Ended{Left{result.ok && (m_node || !hasJoined) ? summary : result.text}};
+    const bool hasLeft = result.ok && m_node;
+    endLeave(result, hasLeft ? base::phrase("Left the cluster.") : result.text);
+}
+
+void JoinSupervisor::endLeave(swim::CommandResult result, base::LocalizedText summary) {
+    m_phase = Ended{Left{std::move(summary)}};
     reply(std::move(result));
 }
 
@@ -525,7 +530,7 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
 bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& members) {
     if (!hasPeers()) {
         *m_sessionMembers = members;
-        m_formerMembers = m_sessionMembers;
+        m_candidateMembers.reset();
     }
     if (!m_node || (!hasPeers() && m_node->exposedValues() != planned.exposedValues())) {
         stopNode();
@@ -594,8 +599,8 @@ base::Status JoinSupervisor::prepare() {
 }
 
 void JoinSupervisor::expectMembers(const KnownNodes& members) {
-    if (m_formerMembers->isEmpty()) {
-        *m_formerMembers = members;
+    if (formerMembers()->isEmpty()) {
+        *formerMembers() = members;
     }
 }
 
@@ -605,7 +610,7 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request) {
     m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
     if (!listSeeds().empty()) {
         m_notifier.reportIdentity();
-        m_peers.addResponding(*m_formerMembers);
+        m_peers.addResponding(*formerMembers());
     }
     restart(now);
 }
@@ -640,7 +645,7 @@ void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand com
     if (!m_request.seeds.empty()) {
         // The command replaces an earlier one, which may have led to another cluster.
         m_request = {};
-        m_formerMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
+        m_candidateMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
     }
     m_taskCommand = id;
     m_task = runJoinCommand(std::move(command));
@@ -652,7 +657,7 @@ void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
         return;
     }
     // A seed may have moved to another cluster, so its list is compared with those of its peers.
-    m_peers.addResponding(*m_formerMembers);
+    m_peers.addResponding(*formerMembers());
     restart(now);
     m_outbox.reply(id, true, base::phrase("Joining the cluster"));
 }
@@ -970,6 +975,10 @@ std::optional<base::Endpoint> JoinSupervisor::findNamesake(const poller::MemberV
         return std::nullopt;
     }
     return entry->identity->address();
+}
+
+std::shared_ptr<KnownNodes> JoinSupervisor::formerMembers() const {
+    return m_candidateMembers ? m_candidateMembers : m_sessionMembers;
 }
 
 std::vector<std::string> JoinSupervisor::listSeeds() const {

@@ -43,7 +43,7 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 /// Only an attempt without peers waits in AwaitingConsent. A command that lacks consent fails, and
 /// a member that lacks consent for another dial stays as it is. Both leave a *refused command* in
 /// any phase before Leaving. pendingPlan() prefers its plan, acceptPlan() repeats it, and the next
-/// command, restart or successful dial discards it.
+/// join(), leave(), restart or successful dial discards it.
 ///
 /// The node's name, address and protocol never change. A *disturbance* destroys the node without a
 /// leave and starts the next attempt, which waits for the cluster:
@@ -83,11 +83,11 @@ public:
     /// Why the supervisor makes no further attempt.
     using Result = std::variant<Left, NameConflict, ClusterReplaced, Failed>;
 
-    /// All references must outlive the supervisor. `formerMembers` identifies the cluster of the
+    /// All references must outlive the supervisor. `sessionMembers` identifies the cluster of the
     /// session (see ClusterFilter), and changes only once a plan is settled.
     JoinSupervisor(CurrentSettings& settings, Environment& environment, ClusterMonitor& monitor,
                    EventOutbox& outbox, JoinCrashDetector& crashes,
-                   const std::shared_ptr<KnownNodes>& formerMembers);
+                   const std::shared_ptr<KnownNodes>& sessionMembers);
     JoinSupervisor(const JoinSupervisor&) = delete;
 
     /// Selects the port, and fails if no node can be created with the current settings. Must
@@ -227,6 +227,8 @@ private:
     /// Tries once to join through the seeds of `command` only.
     io::Task<swim::CommandResult> joinThrough(const JoinCommand& command);
     io::Task<> runLeave();
+    /// Enters Ended, and reports the result of the leave command.
+    void endLeave(swim::CommandResult result, base::LocalizedText summary);
 
     base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
     /// Unless the node has peers, makes `members` the session's cluster and replaces a node that
@@ -242,6 +244,8 @@ private:
     void redial(const poller::MemberViewRef& view, std::vector<std::string> targets);
     /// Returns the address at which `view` lists another live node with the local node's name.
     std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
+    /// Returns `m_candidateMembers` unless it is null, and otherwise `m_sessionMembers`.
+    std::shared_ptr<KnownNodes> formerMembers() const;
     std::vector<std::string> listSeeds() const;
     std::vector<std::string> listDialTargets(const SeedSelector& selector) const;
     bool allowsMerge() const;
@@ -265,9 +269,10 @@ private:
     bool m_acceptsAnyPeer = false;
     /// The command that has started Join mode, until it succeeds or another one replaces it.
     JoinCommand m_request;
-    /// A copy of `m_sessionMembers` until a plan is settled, so that a refused join leaves no
+    /// The cluster that the attempt searches for, which starts as a copy of `m_sessionMembers`. It
+    /// replaces them when a plan is settled and is null afterward, so a refused join leaves no
     /// trace.
-    std::shared_ptr<KnownNodes> m_formerMembers;
+    std::shared_ptr<KnownNodes> m_candidateMembers;
     NodeAddress m_address;
     PeerTracker m_peers{m_config.settings, m_address, m_monitor};
     std::string m_detectedApp;
