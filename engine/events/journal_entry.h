@@ -130,6 +130,8 @@ struct JournalEntry {
     std::string findingId{};
     /// Null in a recording, and unless the entry summarizes joins; see makeSingleJoin().
     std::shared_ptr<const std::vector<swim::Member>> joinedNodes{};
+    /// For a Summary, the kind of the entries that it stands for. Unknown in a recording.
+    JournalKind summarizedKind = JournalKind::Unknown;
 
     JournalCategory category() const { return describeKind(kind).category; }
     /// Returns the only node, or an empty string.

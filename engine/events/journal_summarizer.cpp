@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <string_view>
 
 namespace swimscope::events {
 
@@ -111,12 +110,8 @@ void JournalSummarizer::follow(base::Instant now, const JournalEntry& entry) {
     std::erase_if(m_waves,
                   [now](const auto& item) { return now > item.second.lastAt + kMaxWaveInterval; });
     if (entry.kind == JournalKind::Summary) {
-        for (auto& [kind, wave] : m_waves) {
-            if (isSummaryOf(entry, wave)) {
-                for (const std::string& node : entry.nodes) {
-                    wave.waitingNodes.erase(node);
-                }
-            }
+        for (const std::string& node : entry.nodes) {
+            m_waves[entry.summarizedKind].waitingNodes.erase(node);
         }
         return;
     }
@@ -144,12 +139,6 @@ void JournalSummarizer::follow(base::Instant now, const JournalEntry& entry) {
     }
 }
 
-/// A summary does not store the kind of its entries, so its text template identifies the wave.
-bool JournalSummarizer::isSummaryOf(const JournalEntry& summary, const Wave& wave) {
-    const std::string_view key = summary.text.key();
-    return key == formatWave(wave.last, {}).key() || key == wave.last.text.key();
-}
-
 JournalEntry JournalSummarizer::takeSummary(Wave& wave) {
     JournalEntry summary{.kind = JournalKind::Summary,
                          .severity = wave.last.severity,
@@ -157,7 +146,8 @@ JournalEntry JournalSummarizer::takeSummary(Wave& wave) {
                          .nodes = {wave.waitingNodes.begin(), wave.waitingNodes.end()},
                          .source = base::verbatim("Swimscope"),
                          .callback = wave.last.callback,
-                         .count = static_cast<std::uint32_t>(wave.waitingNodes.size())};
+                         .count = static_cast<std::uint32_t>(wave.waitingNodes.size()),
+                         .summarizedKind = wave.last.kind};
     summary.text = formatWave(wave.last, base::formatList(summary.nodes));
     if (summary.count == 1 && wave.last.nodes == summary.nodes) {
         summary.text = wave.last.text;

@@ -43,7 +43,6 @@ private:
     };
 
     static JournalEntry takeSummary(Wave& wave);
-    static bool isSummaryOf(const JournalEntry& summary, const Wave& wave);
     /// Applies rule 3.
     std::vector<JournalEntry> endEarlierState(const JournalEntry& entry);
 

@@ -238,11 +238,12 @@ private:
         result.transmissions.clear();
         result.cause = {};
     }
-    /// A recording has the time in the enclosing entry, and omits the other two fields.
+    /// A recording has the time in the enclosing entry, and omits the other fields.
     static void repair(events::JournalEntry& entry) {
         entry.time = {};
         entry.isRoutine = false;
         entry.joinedNodes.reset();
+        entry.summarizedKind = events::JournalKind::Unknown;
     }
 
     base::Random m_random;

@@ -254,6 +254,12 @@ void map(Mapper& mapper, pb::JournalEntry& pb, events::JournalEntry& value) {
             [&](pb::Member& stored, swim::Member& member) { codec::map(mapper, stored, member); });
         value.joinedNodes = std::move(members);
     }
+    const bool isSummary = value.kind == events::JournalKind::Summary;
+    if (pb.summarized_kind() != 0 || (mapper.isStream() && isSummary)) {
+        std::string summarized = events::describeKind(value.summarizedKind).name;
+        pb.set_summarized_kind(convert(mapper, pb.summarized_kind(), summarized));
+        value.summarizedKind = events::parseJournalKind(summarized);
+    }
 }
 
 /// Returns true for a frequent event that a remote client needs only as a journal entry.
