@@ -187,9 +187,7 @@ COMPARED_TEXT = re.compile(
     r"[=!]=\s*[\w:]+\((?:[^;=&|{]|\{\})*\)(?:\.text)?\.(?:english|englishTemplate|phrase|key)\(\)"
     r"|[=!]=\s*(?:base::)?(?:phrase|tr)\("
     r"|[=!]=\s*[\w.>()-]*\benglish\(\)"
-    r"|\benglish\(\)(?:\s*[=!]=|\.(?:find|starts_with|ends_with|contains)\(\s*\")")
-# This reads stored entries, which have no other mark than their template.
-COMPARED_TEXT_EXCEPTIONS = {"engine/events/journal_summarizer.cpp"}
+    r"|\benglish\(\)(?:\s*[=!]=|\.(?:find|starts_with|ends_with|contains)\()")
 UNFINISHED_MARKS = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
 SKIP_CALLS = ["GTEST" + "_SKIP", "Q" + "SKIP", "DISABLED" + r"_\w+"]
 UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
@@ -441,8 +439,6 @@ def no_work_markers(tree):
 def no_decisions_by_text(tree):
     """Text is only for people. Code decides by an error code or another typed value."""
     for source in tree.engine() + tree.gui():
-        if str(source.path) in COMPARED_TEXT_EXCEPTIONS:
-            continue
         for line, _ in source.matches(COMPARED_TEXT, source.without_comments):
             yield Violation(source.path, line, "decide by a code, not by the text of a message")
 

@@ -35,14 +35,20 @@ bool isUrgentRow(const ConsoleRow& row) {
     return row.message()->hasFailed();
 }
 
+/// Returns true if `text` is an argument of `phrase`, at any depth.
+bool hasArgument(const base::Phrase& phrase, const std::string& text) {
+    return std::ranges::any_of(phrase.arguments(), [&](const base::Argument& argument) {
+        return argument.text == text || hasArgument(argument.nested, text);
+    });
+}
+
 /// Returns true if the entry has the title of a finding, and that title names the entry's node.
 bool isNamedInTitle(const events::JournalEntry& entry) {
     if (entry.findingId.empty()) {
         return false;
     }
     // A title has the address of a node with a generated name.
-    return diagnosis::isGeneratedName(entry.node()) ||
-           entry.text.english().find(entry.node()) != std::string::npos;
+    return diagnosis::isGeneratedName(entry.node()) || hasArgument(entry.text, entry.node());
 }
 
 /// Adds the type, the note and the call to the details, because the Console has no columns for

@@ -77,11 +77,12 @@ private Q_SLOTS:
 
     void namesTheNodeOfAFindingOnce() {
         EventBuilder builder;
-        for (const char* title : {"Node down: db-1", "Key mismatch"}) {
+        using swimscope::base::phrase;
+        for (const std::string& named : std::vector<std::string>{"db-1", "db-10"}) {
             builder.add(Entry{.kind = swimscope::events::JournalKind::FindingBegan,
                               .nodes = {"db-1"},
-                              .text = swimscope::base::verbatim(title),
-                              .findingId = title});
+                              .text = phrase("Node down: {0}", named),
+                              .findingId = named});
         }
         apply(builder);
         QCOMPARE(m_console->describeSubject(m_console->at(0)), "Finding");
