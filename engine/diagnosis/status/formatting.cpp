@@ -22,6 +22,24 @@ Phrase formatState(wire::NodeState state) {
     return phrase("unknown");
 }
 
+Phrase formatState(MemberState state) {
+    switch (state) {
+        case MemberState::Alive:
+            return phrase("alive");
+        case MemberState::Suspect:
+            return phrase("suspect");
+        case MemberState::Dead:
+            return phrase("dead");
+        case MemberState::Left:
+            return phrase("left");
+        case MemberState::Disputed:
+            return phrase("disputed");
+        case MemberState::Unknown:
+            break;
+    }
+    return phrase("unknown");
+}
+
 Phrase formatVerdict(Verdict verdict) {
     return formatState(toNodeState(verdict));
 }

@@ -26,6 +26,7 @@ using base::plural;
 
 /// Returns the translatable name of a state, such as "alive" or "dead".
 Phrase formatState(wire::NodeState state);
+Phrase formatState(MemberState state);
 Phrase formatVerdict(Verdict verdict);
 /// Formats a label followed by names, for example "Encrypted: a and b".
 Phrase formatLabeledNames(const Phrase& description, const std::vector<std::string>& names);

@@ -474,8 +474,8 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
         base::appendItem(tags, ", ", key + "=" + value);
     }
     const Markup states = writeItems("div", node.problems, [this](const StateInterval& interval) {
-        return text(
-            phrase("{0}: {1}", describeLaneState(interval.state), describePeriod(interval.time)));
+        return text(phrase("{0}: {1}", diagnosis::formatState(interval.state),
+                           describePeriod(interval.time)));
     });
     const Markup incidents = writeItems("span", node.incidents, [](std::size_t number) {
         return linkToIncident(number, Markup(std::to_string(number)));

@@ -133,25 +133,6 @@ ReportContents::ReportContents(const Summary& source)
         static_cast<std::size_t>(std::ranges::count_if(nodes, &NodeHistory::isAffected));
 }
 
-base::Phrase describeLaneState(MemberState state) {
-    switch (state) {
-        case MemberState::Alive:
-            return base::phrase("alive");
-        case MemberState::Suspect:
-            return base::phrase("suspect");
-        case MemberState::Dead:
-            return base::phrase("dead");
-        case MemberState::Left:
-            return base::phrase("left");
-
-        case MemberState::Disputed:
-            return base::phrase("disputed");
-        case MemberState::Unknown:
-            break;
-    }
-    return base::phrase("unknown");
-}
-
 TimeRange clip(TimeRange time, TimeRange range) {
     return {std::clamp(time.from, range.from, range.until),
             std::clamp(time.until, range.from, range.until)};

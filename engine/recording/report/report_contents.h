@@ -48,7 +48,6 @@ struct ReportContents {
     std::vector<TimeRange> gaps;
 };
 
-base::Phrase describeLaneState(MemberState state);
 /// Returns the part of `time` that is in `range`.
 TimeRange clip(TimeRange time, TimeRange range);
 /// Returns the ID of the element that has the details of the incident with this number.

@@ -8,6 +8,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/format.h"
+#include "engine/diagnosis/status/formatting.h"
 #include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
 #include "engine/recording/timeline/leader_periods.h"
@@ -325,7 +326,7 @@ void TimelinePainter::drawLegend() {
         return std::exchange(x, x + width);
     };
     for (const MemberState state : diagnosis::kMemberStates) {
-        const int left = addLabel(describeLaneState(state));
+        const int left = addLabel(diagnosis::formatState(state));
         m_content += drawPath(std::string("lane ") + diagnosis::memberStateName(state),
                               moveTo(left, m_y) + "h14");
     }

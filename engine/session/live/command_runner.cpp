@@ -93,7 +93,7 @@ base::Phrase describeUnlistedNode(diagnosis::MemberState state) {
         return base::phrase("other nodes list it as alive, but the local node does not list it");
     }
     return base::phrase("the node is {0} and not in the local node's member list",
-                        base::verbatim(diagnosis::memberStateName(state)));
+                        diagnosis::formatState(state));
 }
 
 /// Returns an error if another process may have the last known address of `node` by now.
