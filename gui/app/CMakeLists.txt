@@ -1,4 +1,4 @@
-swimscope_add_gui_layer(gui_app LINKS swimscope_gui_lab swimscope_gui_pages swimscope_gui_bridge
+swimscope_add_gui_layer(gui_app LINKS swimscope_gui_lab swimscope_gui_pages swimscope_gui_models
   swimscope_options)
 target_compile_definitions(swimscope_gui_app PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
 if(TARGET Qt6::DBus)

@@ -3,4 +3,3 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 target_sources(swimscope_gui_models PRIVATE ${sources})
-add_library(swimscope_gui_bridge ALIAS swimscope_gui_models)

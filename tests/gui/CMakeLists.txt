@@ -24,7 +24,7 @@ set(observe_end_to_end_needs serf)
 set(wayland_exit_needs weston)
 
 add_library(gui_test_support STATIC support/simulated_cluster.cpp)
-target_link_libraries(gui_test_support PUBLIC swimscope_gui_bridge swimscope_sim)
+target_link_libraries(gui_test_support PUBLIC swimscope_gui_models swimscope_sim)
 
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
@@ -35,7 +35,8 @@ foreach(folder models bridge widgets pages lab app)
   if(NOT TARGET Qt6::DBus)
     list(FILTER sources EXCLUDE REGEX "/desktop_alerts_test\\.cpp$")
   endif()
-  set(library swimscope_gui_${folder})
+  # The library of the models also contains the bridge.
+  string(REPLACE bridge models library swimscope_gui_${folder})
   if(NOT TARGET ${library} OR NOT sources)
     continue()
   endif()
