@@ -32,6 +32,23 @@ TEST(AllowList, MatchesByPrefix) {
     }
 }
 
+TEST(AllowList, ComparesExactlyTheBitsOfEachPrefixLength) {
+    for (const std::string text : {"203.90.113.165", "fd5a:c3a5:f0f:1234:89ab:cdef:7e81:55aa"}) {
+        const Bytes network = toBytes(allowAddress(text).bytes());
+        const std::size_t bitCount = network.size() * 8;
+        for (std::size_t prefix = 0; prefix <= bitCount; ++prefix) {
+            const std::string block = text + "/" + std::to_string(prefix);
+            const AllowList list = makeList({block});
+            for (std::size_t bit = 0; bit < bitCount; ++bit) {
+                Bytes changed = network;
+                changed[bit / 8] ^= static_cast<std::uint8_t>(0x80U >> (bit % 8));
+                const IpAddress ip = *IpAddress::fromBytes(changed);
+                ASSERT_EQ(list.allows(ip), bit >= prefix) << ip.toString() << " in " << block;
+            }
+        }
+    }
+}
+
 TEST(AllowList, HandlesShortestAndLongestPrefix) {
     EXPECT_TRUE(makeList({"0.0.0.0/0"}).allows(allowAddress("203.0.113.9")));
     EXPECT_FALSE(makeList({"0.0.0.0/0"}).allows(allowAddress("::1")));

@@ -36,6 +36,45 @@ TEST(Flapping, DuplicateAddressExplainsRefutationsOfPeers) {
         << "the peer is only a witness";
 }
 
+TEST(Flapping, OnlyARestartResetsTheCountOfRecoveries) {
+    using poller::FetchError;
+    for (const FetchError error :
+         {FetchError::Refused, FetchError::Unreachable, FetchError::Unresponsive}) {
+        SCOPED_TRACE(static_cast<int>(error));
+        AnalyzerFixture scenario;
+        const std::vector<std::string> all{"a", "b", "c", "d"};
+        std::uint32_t incarnation = 1;
+        // The finding needs recoveries that span more than kAfterEffectTime.
+        const auto pollAlive = [&] {
+            for (int round = 0; round < 8; ++round) {
+                scenario.wait(5s)
+                    .pollRound(all, [&](ViewBuilder& view) { view.alive("d", incarnation); })
+                    .status();
+            }
+        };
+        const auto refuteTwice = [&] {
+            for (int i = 0; i < 2; ++i) {
+                ++incarnation;
+                pollAlive();
+            }
+        };
+        pollAlive();
+        refuteTwice();
+        ASSERT_TRUE(scenario.findings().empty()) << scenario.dump();
+        for (int round = 0; round < 6; ++round) {
+            scenario.wait(5s)
+                .feedNoResponse("d", error)
+                .pollRound({"a", "b", "c"}, [&](ViewBuilder& view) { view.dead("d", incarnation); })
+                .status();
+        }
+        ++incarnation;
+        pollAlive();
+        refuteTwice();
+        const bool hasRestarted = error == FetchError::Refused;
+        EXPECT_EQ(scenario.count(CauseCode::Flapping), hasRestarted ? 0u : 1u) << scenario.dump();
+    }
+}
+
 /// Partitions the nodes a to f and then heals the partition, which raises their incarnations.
 void runPartition(AnalyzerFixture& scenario, std::uint32_t incarnation) {
     scenario.allowFindings({"partition cluster"});

@@ -1,5 +1,9 @@
 #include "engine/sim/network/network.h"
 
+#include <functional>
+#include <map>
+#include <string>
+
 #include <gtest/gtest.h>
 
 namespace swimscope::sim {
@@ -45,6 +49,29 @@ TEST(Network, PartitionSeparatesGroups) {
     EXPECT_TRUE(network.canReach(4, 5));
     network.healAll();
     EXPECT_TRUE(network.canReach(1, 3));
+}
+
+TEST(Network, HealingEndsEveryKindOfFault) {
+    Network network{Link{}};
+    const auto passesAllTraffic = [&network] {
+        return !network.isSendRejected(1) && network.canReach(1, 2, Transport::Datagram) &&
+               network.canReach(1, 2, Transport::Stream);
+    };
+    const std::map<std::string, std::function<void()>> faults{
+        {"cut", [&] { network.cut(1, 2); }},
+        {"partition", [&] { network.partition({{1}, {2}}); }},
+        {"blocked pair", [&] { network.block(Transport::Datagram, 1, 2, true); }},
+        {"blocked host", [&] { network.block(Transport::Stream, 2, kNoHost, true); }},
+        {"blocked transport", [&] { network.block(Transport::Datagram, kNoHost, kNoHost, true); }},
+        {"rejected sender", [&] { network.setSendRejected(1, true); }},
+    };
+    for (const auto& [name, applyFault] : faults) {
+        applyFault();
+        ASSERT_FALSE(passesAllTraffic()) << name;
+        network.healAll();
+        ASSERT_TRUE(passesAllTraffic()) << name;
+        EXPECT_TRUE(network.isFullyConnected()) << name;
+    }
 }
 
 TEST(Network, MostSpecificLinkApplies) {
