@@ -25,8 +25,9 @@ set(realtime_suites
   net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest
   net.TcpStreamTest net.UdpChannelTest
   platform.ChildProcess platform.Descriptor platform.File platform.Network platform.Process
-  platform.WakeupEvent
+  platform.UnixSocket platform.WakeupEvent
   recording.Store
+  service.HttpServerTest
   session.AttachedSession session.Commands session.DemoClusterTest session.FallbackPingResponder
   session.JoinSession session.KeyReloadTest session.LiveDriverTest
   session.LiveSession session.ObserveSession session.ObservingEngine session.RemoteSession

@@ -112,6 +112,22 @@ TEST_F(LogTest, RejectsUnusablePath) {
               "Cannot open log file " + m_file + ": not a regular file");
 }
 
+TEST_F(LogTest, RejectsEveryLinkAndLeavesItsTargetUnchanged) {
+    std::ofstream(m_file) << "earlier\n";
+    const std::string link = m_directory / "link.log";
+    for (const char* target : {"swimscope.log", "missing.log", "link.log", ".", "/dev/null"}) {
+        SCOPED_TRACE(target);
+        fs::remove(link);
+        fs::create_symlink(target, link);
+        const base::Status status = configure({0, link});
+        ASSERT_FALSE(status);
+        EXPECT_EQ(status.error().text(), "Cannot open log file " + link + ": not a regular file");
+        EXPECT_EQ(fs::read_symlink(link), target);
+    }
+    EXPECT_EQ(readFile(), "earlier\n");
+    EXPECT_FALSE(fs::exists(m_directory / "missing.log"));
+}
+
 [[noreturn]] void logToUnreadPipeAndExit() {
     int ends[2] = {};
     if (::pipe(ends) != 0 || ::dup2(ends[1], STDERR_FILENO) < 0 || !configure({1, ""})) {

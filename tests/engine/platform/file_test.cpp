@@ -1,5 +1,6 @@
 #include "engine/platform/file.h"
 
+#include <cerrno>
 #include <filesystem>
 
 #include <fcntl.h>
@@ -158,6 +159,30 @@ TEST(FileLock, DeletesOnlyALockFile) {
     EXPECT_EQ(folder.read("notes"), "text");
     EXPECT_TRUE(std::filesystem::exists(folder / "marker"));
     EXPECT_EQ(folder.countFiles(), 2);
+}
+
+TEST(UnixSocket, ReplacesOnlyASocketWithoutAListener) {
+    const test::ScratchFolder folder;
+    const Descriptor running = listenUnixSocket(folder / "running");
+    ASSERT_TRUE(running);
+    folder.write("file", "text");
+    std::filesystem::create_directory(folder / "folder");
+    std::filesystem::create_symlink("running", folder / "link");
+    for (const char* name : {"running", "file", "folder", "link"}) {
+        const Descriptor second = listenUnixSocket(folder / name);
+        const int error = errno;
+        EXPECT_FALSE(second) << name;
+        EXPECT_EQ(error, EADDRINUSE) << name;
+    }
+    EXPECT_EQ(folder.read("file"), "text");
+    EXPECT_TRUE(connectUnixSocket(folder / "running"));
+
+    // Closing a listener leaves its file behind, as a crash does.
+    ASSERT_TRUE(listenUnixSocket(folder / "stale"));
+    ASSERT_TRUE(std::filesystem::is_socket(folder / "stale"));
+    const Descriptor successor = listenUnixSocket(folder / "stale");
+    const Descriptor client = connectUnixSocket(folder / "stale");
+    EXPECT_TRUE(acceptConnection(successor));
 }
 
 }  // namespace

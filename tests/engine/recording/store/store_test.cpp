@@ -168,6 +168,35 @@ TEST_F(Store, KilledSessionEndsAtItsLastCommit) {
     EXPECT_EQ(runSql(path, "SELECT count(*) FROM blocks"), "0;");
 }
 
+TEST_F(Store, HistoryThatIsSetAsideKeepsEveryCommit) {
+    const auto record = [&](const std::string& text) {
+        startSession();
+        writer->append(base::asBytes(text));
+        commit(10s);
+    };
+    record("closed");
+    EXPECT_EQ(reasonOf(setHistoryAside(path)), kHasWriter);
+    writer.reset();
+    const std::string closed = valueOf(setHistoryAside(path));
+
+    // The last commits of a killed session exist only in the write-ahead log.
+    const auto recordUntilKilled = [&] {
+        record("killed");
+        std::raise(SIGKILL);
+    };
+    EXPECT_EXIT(recordUntilKilled(), testing::KilledBySignal(SIGKILL), "");
+    const std::string killed = valueOf(setHistoryAside(path));
+
+    record("current");
+    for (const auto& [file, text] :
+         {std::pair(closed, "closed"), std::pair(killed, "killed"), std::pair(path, "current")}) {
+        SCOPED_TRACE(text);
+        const auto reader = StoreReader::open(file);
+        ASSERT_TRUE(reader) << reasonOf(reader);
+        EXPECT_EQ(valueOf((*reader)->readSegment(1)), base::toBytes(std::string_view(text)));
+    }
+}
+
 TEST_F(Store, TimeNeverDecreases) {
     recordSample();
     startSession(5s);
