@@ -157,6 +157,28 @@ TEST(SerfProtocol, BroadcastsJoinIntentWhenNameConflictEnds) {
     EXPECT_EQ(agent.gossip(), std::vector<base::Bytes>{encode(SerfJoin{10, "us"})});
 }
 
+TEST(SerfProtocol, SendsALeaveIntentOnlyWhileItOwnsTheName) {
+    for (const bool hasConflictEnded : {false, true}) {
+        for (const bool hasReachablePeers : {false, true}) {
+            SCOPED_TRACE(testing::Message()
+                         << "ended " << hasConflictEnded << ", reachable " << hasReachablePeers);
+            TestAgent agent;
+            agent.handle(swim::NameTaken{kQuerySource});
+            if (hasConflictEnded) {
+                agent.handle(swim::NameTaken{});
+            }
+            while (agent.serf.hasBroadcasts()) {
+                agent.gossip();
+            }
+            const bool isReady = agent.serf.beginLeave(agent.now, hasReachablePeers);
+            EXPECT_EQ(isReady, !hasConflictEnded);
+            // The only peer receives one copy over TCP and one over UDP.
+            EXPECT_EQ(agent.expire().commands.size(), hasConflictEnded ? 2u : 0u);
+            EXPECT_EQ(agent.gossip().size(), hasConflictEnded ? 1u : 0u);
+        }
+    }
+}
+
 TEST(SerfProtocol, BroadcastsJoinIntentAfterJoin) {
     TestAgent agent;
     agent.handle(swim::PushPullDone{kQuerySource, /*initiated=*/true, /*join=*/true, 2, 0});

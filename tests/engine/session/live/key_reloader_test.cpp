@@ -56,8 +56,8 @@ protected:
         });
     }
 
-    const base::Bytes oldKey = base::Bytes(32, 'o');
-    const base::Bytes newKey = base::Bytes(32, 'n');
+    base::Bytes oldKey = base::Bytes(32, 'o');
+    base::Bytes newKey = base::Bytes(32, 'n');
     const std::string path = testing::TempDir() + "rotated-keys-" + std::to_string(::getpid());
     sim::Cluster cluster{makeOptions()};
     SimulatedHost host{cluster};
@@ -97,6 +97,28 @@ TEST_F(KeyReloadTest, RecoversWhenTheFileIsUpdatedLate) {
     ASSERT_FALSE(readsMemberListWithin(5min));
     appendNewKey();
     EXPECT_TRUE(readsMemberListWithin(kKeyReloadMax + 5s));
+}
+
+TEST_F(KeyReloadTest, BackoffRestartsWithEachRotation) {
+    start(AccessMode::ObserveTcp);
+    for (const base::Duration delay : std::vector<base::Duration>{5min, 2s, 5min, 1s, 4s}) {
+        SCOPED_TRACE(delay / 1s);
+        host.records.clear();
+        rotate(10ms);
+        const base::Instant timeout = cluster.now() + 5min;
+        while (std::ranges::none_of(host.records, findEvent<poller::FetchFailed>)) {
+            ASSERT_LT(cluster.now(), timeout);
+            cluster.runFor(100ms);
+        }
+        cluster.runFor(delay);
+        appendNewKey();
+        // An interval that doubles exceeds the time since the first read by at most its minimum.
+        EXPECT_TRUE(readsMemberListWithin(std::min(delay + kKeyReloadMin, kKeyReloadMax) + 3s));
+        EXPECT_EQ(countNotices("Loaded 1 new gossip key"), 1);
+        cluster.runFor(1min);
+        oldKey = newKey;
+        ++newKey[0];
+    }
 }
 
 TEST_F(KeyReloadTest, LocalNodeStaysAMemberDuringARotation) {

@@ -105,6 +105,27 @@ TEST(SimulatedSession, KeepsChangesThatWereMadeBetweenAttempts) {
                     .starts_with("a=1 b=2 s"));
 }
 
+TEST(SimulatedSession, StopsAnIsolatedNodeIfAThirdNodeCouldReceiveItsSuspicions) {
+    for (const std::uint32_t peers : {1U, 2U, 3U, 8U}) {
+        SCOPED_TRACE(peers);
+        // With LAN timing, a small cluster is marked dead before the isolation timeout.
+        sim::ClusterOptions options = smallCluster();
+        options.nodes = peers;
+        options.node = sim::ClusterOptions::defaultNodeOptions(swim::Timing::Wan);
+        Laptop laptop(options);
+        laptop.settings.timing = swim::Timing::Wan;
+        laptop.join();
+        laptop.cluster.runFor(30s);
+        laptop.host.setCutOff(true);
+        laptop.cluster.runFor(4 * options.node.probeInterval);
+        EXPECT_EQ(laptop.hasReported("No traffic received from any peer"), peers > 1)
+            << laptop.transcript();
+        EXPECT_EQ(laptop.host.hasLocalNode(), peers == 1);
+        laptop.host.setCutOff(false);
+        EXPECT_TRUE(laptop.await([&] { return laptop.isJoined(); }, 2min)) << laptop.transcript();
+    }
+}
+
 TEST(SimulatedSession, ANodeWithoutSeedsOrWithMergeOutlivesItsPeers) {
     for (const std::string way : {"default", "no seeds", "merge"}) {
         SCOPED_TRACE(way);
