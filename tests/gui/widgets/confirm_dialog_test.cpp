@@ -60,6 +60,28 @@ private Q_SLOTS:
         QVERIFY(button->isDefault());
         QCOMPARE(findUnnamedWidgets(dialog).join('\n'), QString());
     }
+
+    void rejectsEveryOtherName_data() {
+        QTest::addColumn<QString>("typed");
+        QTest::newRow("empty") << "";
+        QTest::newRow("prefix") << "prod";
+        QTest::newRow("suffix") << "eu";
+        QTest::newRow("longer end") << "prod-eu-2";
+        QTest::newRow("longer start") << "preprod-eu";
+        QTest::newRow("case") << "Prod-EU";
+        QTest::newRow("same length") << "prod-us";
+    }
+    void rejectsEveryOtherName() {
+        QFETCH(QString, typed);
+        ConfirmDialog dialog({"Send", "Send it?", {}, "Send", "prod-eu"});
+        dialog.show();
+        auto* input = dialog.findChild<QLineEdit*>("confirmTyped");
+        input->setText("prod-eu");
+        input->setText(typed);
+        QVERIFY(!dialog.findChild<QPushButton*>("confirmDo")->isEnabled());
+        QTest::keyClick(input, Qt::Key_Return);
+        QCOMPARE(dialog.result(), int(QDialog::Rejected));
+    }
 };
 
 SWIMSCOPE_GUI_TEST(ConfirmDialogTest)

@@ -43,14 +43,24 @@ private Q_SLOTS:
         QVERIFY(confirmAllowSending(cluster("prod-eu", true, 3), nullptr));
     }
 
-    void broadcastShowsRecipientCount() {
-        QString text;
-        onNextDialog([&text](QWidget& dialog) {
-            text = dialog.findChild<QLabel*>("confirmMessage")->text();
+    void everySendShowsItsRecipientCount() {
+        QStringList questions;
+        const auto answer = [&questions](QWidget& dialog) {
+            // Without a translation, the plural marker stays in the text.
+            questions << dialog.findChild<QLabel*>("confirmMessage")->text().replace("(s)", "s");
             press(dialog, "confirmDo");
-        });
-        QVERIFY(confirmBroadcast(cluster("lab", false, 240), nullptr));
-        QVERIFY2(text.contains("240") && text.contains("lab"), qPrintable(text));
+        };
+        const ConfirmationContext lab = cluster("lab", false, 240);
+        onNextDialog(answer);
+        QVERIFY(confirmBroadcast(lab, nullptr));
+        for (const int count : {2, 239, 241}) {
+            onNextDialog(answer);
+            QVERIFY(confirmSendToNodes(lab, count, nullptr));
+        }
+        QCOMPARE(questions, (QStringList{"Send this message to 240 nodes in lab?",
+                                         "Send this message to 2 nodes in lab?",
+                                         "Send this message to 239 nodes in lab?",
+                                         "Send this message to 241 nodes in lab?"}));
     }
 
     void broadcastExplainsRelaying() {

@@ -503,6 +503,42 @@ private Q_SLOTS:
         QVERIFY(!needsApproval(id) && m_started.size() == 1);
     }
 
+    void resolvingTheKubernetesContextKeepsTheApproval_data() {
+        QTest::addColumn<bool>("isImported");
+        QTest::newRow("own") << false;
+        QTest::newRow("imported") << true;
+    }
+    void resolvingTheKubernetesContextKeepsTheApproval() {
+        QFETCH(bool, isImported);
+        QFile kubectl(m_files->filePath("kubectl"));
+        QVERIFY(kubectl.open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::ExeOwner));
+        kubectl.write("#!/bin/sh\necho staging\n");
+        kubectl.close();
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_files->path().toUtf8());
+
+        ClusterProfile own = makeDefaultProfile();
+        own.name = "own";
+        own.settings.source = session::KubeSource{"svc/ring", ""};
+        own.settings.approveCommand();
+        ProfileStore& store = *m_fixture->profiles;
+        QCOMPARE(store.save(own), QString());
+        QString id = own.id;
+        if (isImported) {
+            QCOMPARE(store.exportFile(own.id, m_files->filePath("kube.json")), QString());
+            QCOMPARE(store.importFile(m_files->filePath("kube.json"), id), QString());
+        }
+        const QString error = m_fixture->window->startSession(store.find(id)->settings);
+        if (isImported) {
+            QVERIFY2(error.contains("has not been approved"), qPrintable(error));
+            QVERIFY(m_started.empty());
+            return;
+        }
+        QCOMPARE(error, QString());
+        QCOMPARE(m_started.size(), 1u);
+        QCOMPARE(m_started[0].kube()->context, "staging");
+    }
+
     void showsHiddenPartsOfACommand() {
         startProfile(importProfile(QStringLiteral("ssh <b>a</b>\n\u202erm   x")));
         QCOMPARE(m_questions, QStringList{"ssh <b>a</b>\\x0a\\xe2\\x80\\xaerm \\x20 x"});

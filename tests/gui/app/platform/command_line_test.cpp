@@ -1,9 +1,14 @@
 #include "gui/app/platform/command_line.h"
 
+#include <QProcess>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 
+#include "engine/cli/commands/node_program.h"
 #include "gui/models/connection/key_store.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/support/loopback_address.h"
+#include "tests/support/scratch_folder.h"
 #include "tests/support/setting_routes.h"
 
 using namespace swimscope::gui;
@@ -133,6 +138,36 @@ private Q_SLOTS:
         QVERIFY(parse({"--demo"}).connection->isDemo());
         QCOMPARE(parse({"--demo", "--timing", "local"}).connection->timing,
                  swimscope::swim::Timing::Local);
+    }
+
+    // A join through an agent that is outside its cluster would merge the two.
+    void noJoinAddsTheLocalAgentToTheSeeds() {
+        using namespace swimscope;
+        using Seeds = std::vector<std::string>;
+        // Any other process that listens on the gossip port counts as the running agent.
+        const std::string address = swimscope::test::closedAddress(1);
+        QProcess agent;
+        agent.start(QCoreApplication::applicationDirPath() + "/swimscope-node",
+                    {"--bind", QString::fromStdString(address)});
+        const auto stopAgent = qScopeGuard([&agent] {
+            agent.kill();
+            agent.waitForFinished();
+        });
+        QVERIFY(agent.waitForReadyRead());
+        const swimscope::test::ScratchFolder folder;
+        const std::string config = folder.write("serf.json", "{\"bind\": \"" + address + "\"}");
+        const std::string peer = swimscope::test::closedAddress(2);
+
+        const auto parseSeeds = [&](const std::string& option) {
+            const auto parsed = parseCommandLine({option, peer, "--agent-config", config}, {});
+            return parsed.options.value().connection.value().seeds;
+        };
+        QCOMPARE(parseSeeds("--observe"), (Seeds{peer, address}));
+        QCOMPARE(parseSeeds("--join"), Seeds{peer});
+        const auto node = cli::parseNodeOptions({"--join", peer, "--agent-config", config}, {});
+        QCOMPARE(node.options.value().settings.seeds, Seeds{peer});
+        const auto join = cli::parseJoinOptions({peer, "--agent-config", config}, {});
+        QCOMPARE(join.options.value().settings.seeds, Seeds{peer});
     }
 
     void opensTheLab() {
