@@ -223,12 +223,15 @@ void JournalWriter::refineVerdict(JournalEntry& entry) const {
 }
 
 bool JournalWriter::isRepeatedVerdict(const JournalEntry& entry) const {
+    if (!m_localName.empty() && entry.node() == m_localName) {
+        // The connection state already reports each join and whether the peers have accepted it.
+        return true;
+    }
     if (entry.kind == JournalKind::Updated || entry.state == swim::State::Alive) {
         return m_isMember;
     }
     if (!entry.state) {
-        // The connection state already reports each join and whether the peers have accepted it.
-        return entry.node() == m_localName;
+        return false;
     }
     const swim::State written = findState(entry.node()).state;
     if (!m_isMember) {

@@ -478,6 +478,11 @@ io::Task<> JoinSupervisor::runLeave() {
         m_trial.reset();
         leave = co_await leaveGracefully(*m_node, m_peers, m_inbox, isRefused);
     }
+    if (leave.isAcked) {
+        // The polled lists keep the node alive until their next poll, which may not succeed.
+        m_monitor.analyzer().apply(now(), diagnosis::LocalNodeLeft{});
+        m_monitor.analyzer().evaluateIfChanged(now());
+    }
 
     swim::CommandResult& result = leave.result;
     const bool wasSent = result.elapsed.has_value();

@@ -233,8 +233,8 @@ void ClusterMonitor::detachLocalNode(base::Instant now) {
                               hasLocalNode() ? m_polls.localNode()->toString() : std::string()});
     m_polls.setLocalNode(std::nullopt);
     // The analyzer identifies nodes by name, so removing the local node also removes another node
-    // that uses the same name. Poll again to restore that node.
-    m_analyzer.evaluate(now);
+    // that uses the same name. Poll again to restore that node. An immediate evaluation would
+    // report a local node that is only being replaced as left or dead.
     m_polls.restart();
 }
 

@@ -116,6 +116,36 @@ TEST_P(LocalVerdict, EndsWithTheLeaveOfTheLocalNode) {
     }
 }
 
+TEST_P(LocalVerdict, ShowsTheLocalNodeAsLeftAfterASwitchToObserveMode) {
+    // The last member list of this node still has the local node as alive.
+    run(sim::Pause{3}, {});
+    ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Observe}).ok);
+    ASSERT_TRUE(laptop.awaitState(StateKind::Observing));
+    EXPECT_EQ(laptop.host.status().find("laptop")->verdict(), Verdict::Left);
+    laptop.cluster.runFor(20s);
+    EXPECT_EQ(listVerdicts("laptop"), (Verdicts{Verdict::Alive, Verdict::Left}));
+}
+
+TEST_P(LocalVerdict, ReportsNoChangeOfTheLocalNodeWhileARejoinFails) {
+    // Only the last member lists of the nodes that stay down still have the local node.
+    for (sim::HostId id = 1; id <= laptop.cluster.size(); ++id) {
+        run(sim::Kill{id}, {});
+    }
+    laptop.host.setUdpBlocked(true);
+    run(sim::Restart{1}, 100ms);
+    run(sim::Restart{2}, 60s);
+    ASSERT_TRUE(laptop.execute(SetModeCommand{AccessMode::Join}).ok);
+    laptop.cluster.runFor(20s);
+    for (const Verdict verdict : listVerdicts("laptop")) {
+        EXPECT_TRUE(verdict == Verdict::Alive || verdict == Verdict::Unknown)
+            << diagnosis::verdictName(verdict);
+    }
+    for (const auto& entry : laptop.all<events::JournalEntry>()) {
+        const bool isChange = entry.state && entry.node() == "laptop" && !entry.isRoutine;
+        EXPECT_FALSE(isChange) << entry.text.english();
+    }
+}
+
 TEST_P(LocalVerdict, ShowsARefutedSuspicionWithoutAFinding) {
     run(sim::Pause{3}, {});
     ASSERT_TRUE(laptop.await([this] { return listVerdicts(sim::defaultHostName(3)).size() > 1; }));

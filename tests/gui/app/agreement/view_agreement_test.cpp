@@ -503,6 +503,7 @@ private Q_SLOTS:
             QTest::addRow("SWIMSCOPE_SEED=28, a restored node in another cluster") << 28;
             QTest::addRow("SWIMSCOPE_SEED=82, a join through a reused address") << 82;
             QTest::addRow("SWIMSCOPE_SEED=88, a node that is dead when it is found") << 88;
+            QTest::addRow("SWIMSCOPE_SEED=161, a failure during a switch to Observe") << 161;
             QTest::addRow("SWIMSCOPE_SEED=269, a send to an address from the history") << 269;
         }
     }
