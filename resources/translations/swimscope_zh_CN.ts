@@ -10179,6 +10179,10 @@
             <source>filter: {0}</source>
             <translation>过滤：{0}</translation>
         </message>
+        <message>
+            <source>the member lists have different addresses for this name</source>
+            <translation>各成员表中此名称的地址不一致</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

@@ -96,8 +96,11 @@ base::Phrase describeUnlistedNode(diagnosis::MemberState state) {
                         diagnosis::formatState(state));
 }
 
-/// Returns an error if another process may have the last known address of `node` by now.
-base::Status checkAddressIsCurrent(const std::string& node, diagnosis::Verdict verdict) {
+/// Returns an error if another process may have the last known address of `member` by now.
+base::Status checkAddressIsCurrent(const diagnosis::MemberStatus& member,
+                                   const diagnosis::ViewMatrix& matrix) {
+    const std::string_view node = member.name();
+    const diagnosis::Verdict verdict = member.verdict();
     if (verdict == diagnosis::Verdict::Dead || verdict == diagnosis::Verdict::Left) {
         return base::Error{base::phrase("Cannot send to {0}: {1}", node,
                                         base::phrase("the node is dead or has left"))};
@@ -106,6 +109,12 @@ base::Status checkAddressIsCurrent(const std::string& node, diagnosis::Verdict v
         // The address is from a history or from an outdated list.
         return base::Error{base::phrase("Cannot send to {0}: {1}", node,
                                         base::phrase("no current member list has the node"))};
+    }
+    if (const auto row = matrix.findMember(node); row && matrix.hasAddressConflict(*row)) {
+        // One of the two nodes may belong to another cluster.
+        return base::Error{
+            base::phrase("Cannot send to {0}: {1}", node,
+                         base::phrase("the member lists have different addresses for this name"))};
     }
     return {};
 }
@@ -350,7 +359,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
         message.address = *send.address;
         return message;
     }
-    if (base::Status status = checkAddressIsCurrent(send.node, member->verdict()); !status) {
+    if (base::Status status = checkAddressIsCurrent(*member, cluster.matrix); !status) {
         return status.failure();
     }
     if (cluster.isForwarded && view->observer == send.node) {

@@ -1,6 +1,6 @@
 // Checks the messages that a session sends and samples without membership.
 
-#include "tests/engine/session/live/laptop.h"
+#include "tests/engine/session/live/two_clusters.h"
 
 namespace swimscope::session {
 namespace {
@@ -104,6 +104,29 @@ TEST_F(NonMemberMessages, IncludeSampledBroadcastsWhoseCopiesAreGrouped) {
         laptop.execute(SetModeCommand{AccessMode::Join});
         laptop.cluster.runFor(20s);
     }
+}
+
+TEST(NonMemberMessage, IsRefusedForANameThatTwoClustersUse) {
+    TwoClusters clusters(/*isSerf=*/false);
+    Laptop& laptop = clusters.laptop;
+    clusters.startRange(1, 3, 'a');
+    clusters.start(4, 'a', "db");
+    clusters.startRange(5, 6, 'b');
+    clusters.start(7, 'b', "db");
+    laptop.settings.mode = AccessMode::Observe;
+    laptop.start();
+    laptop.cluster.runFor(20s);
+    ASSERT_TRUE(laptop.execute(SendCommand{"db", base::toBytes("x")}).ok);
+
+    clusters.find(3)->stop();
+    laptop.cluster.runFor(90s);
+    clusters.start(3, 'b');
+    ASSERT_TRUE(laptop.await([&] { return laptop.host.status().find("n5") != nullptr; }, 2min));
+    const swim::CommandResult result = laptop.execute(SendCommand{"db", base::toBytes("x")});
+    EXPECT_FALSE(result.ok);
+    EXPECT_EQ(result.text.text(),
+              "Cannot send to db: the member lists have different addresses for this name");
+    EXPECT_TRUE(laptop.execute(SendCommand{"n2", base::toBytes("x")}).ok);
 }
 
 }  // namespace
