@@ -66,8 +66,9 @@ Notice toNotice(const swim::UdpBlocked& event) {
 }
 
 Notice toNotice(const swim::PeerInputRejected& event) {
+    // The event also reports a failed outgoing push/pull, in which the peer may have sent nothing.
     return {NoticeLevel::Warning,
-            "rejected a message from " + event.from.toString() + ": " + event.reason.text()};
+            "communication error with " + event.from.toString() + ": " + event.reason.text()};
 }
 
 bool isRateLimited(const swim::Event& event) {

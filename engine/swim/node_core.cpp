@@ -32,9 +32,9 @@ bool NodeCore::hasLivePeers() const {
 base::Bytes NodeCore::loadLocalMeta() {
     base::Bytes meta = delegate.nodeMeta(wire::kMaxMeta);
     if (meta.size() > wire::kMaxMeta) {
-        emitRejection(options.advertise,
-                      base::phrase("local node metadata truncated from {0} to {1} bytes",
-                                   meta.size(), wire::kMaxMeta));
+        emitError(options.advertise,
+                  base::phrase("local node metadata truncated from {0} to {1} bytes", meta.size(),
+                               wire::kMaxMeta));
         meta.resize(wire::kMaxMeta);
     }
     return meta;
@@ -42,8 +42,12 @@ base::Bytes NodeCore::loadLocalMeta() {
 
 void NodeCore::emitRejection(const base::Endpoint& from, base::LocalizedText reason) {
     ++counters.rejected;
+    emitError(from, std::move(reason));
+}
+
+void NodeCore::emitError(const base::Endpoint& peer, base::LocalizedText reason) {
     const std::string& text = reason.text();
-    emit(PeerInputRejected{from, text.size() <= kMaxReasonBytes
+    emit(PeerInputRejected{peer, text.size() <= kMaxReasonBytes
                                      ? std::move(reason)
                                      : base::verbatim(base::truncateText(text, kMaxReasonBytes))});
 }

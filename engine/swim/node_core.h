@@ -68,7 +68,10 @@ struct NodeCore {
     base::Bytes loadLocalMeta();
 
     void emit(Event event) { events.push_back(std::move(event)); }
+    /// Counts and reports rejected input.
     void emitRejection(const base::Endpoint& from, base::LocalizedText reason);
+    /// Reports an error with the same event, but does not count a rejected message.
+    void emitError(const base::Endpoint& peer, base::LocalizedText reason);
     void emitSuccess(CommandId id, base::LocalizedText text,
                      std::optional<base::Duration> elapsed = std::nullopt);
     /// Fails a command. `text` is the whole sentence, which defaults to the text of `cause`.

@@ -10183,6 +10183,10 @@
             <source>the member lists have different addresses for this name</source>
             <translation>各成员表中此名称的地址不一致</translation>
         </message>
+        <message>
+            <source>outgoing push/pull failed: {0}</source>
+            <translation>发起的推拉同步失败：{0}</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

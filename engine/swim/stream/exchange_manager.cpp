@@ -468,7 +468,8 @@ void ExchangeManager::failOutbound(Exchange& exchange, base::ErrorCode code,
                 m_listener.onJoinFailed(exchange.joinId(), {reason, code});
                 return;
             }
-            m_core.emitRejection(exchange.peer(), reason);
+            m_core.emitError(exchange.peer(),
+                             base::phrase("outgoing push/pull failed: {0}", reason));
             return;
     }
 }

@@ -23,6 +23,13 @@ TEST(NoticeFormatter, RateLimitsEachKindSeparately) {
     }
 }
 
+TEST(NoticeFormatter, DoesNotClaimThatThePeerOfAnErrorHasSentAMessage) {
+    const swim::PeerInputRejected event{{base::IpAddress::v4(10, 0, 0, 1), 7946},
+                                        base::verbatim("outgoing push/pull failed")};
+    EXPECT_EQ(NoticeFormatter().format({}, event).value().text,
+              "communication error with 10.0.0.1:7946: outgoing push/pull failed");
+}
+
 TEST(NoticeFormatter, ReportsARefutation) {
     const swim::Member member{swim::Identity::create({"a"}), 2, swim::State::Alive};
     const auto notice = NoticeFormatter().format({}, swim::NodeRefuted{member});

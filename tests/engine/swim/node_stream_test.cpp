@@ -38,6 +38,16 @@ TEST(Streams, EmptyPushPullReturnsStateWithoutChanges) {
     EXPECT_EQ(pair.a().all<PushPullDone>().back().nodes, 0u);
 }
 
+TEST(Streams, FailedOutgoingPushPullIsNotARejectedMessage) {
+    TestCluster pair(2);
+    pair.network.kill(pair.b());
+    pair.network.submit(pair.a(), UpdateNode{.pushPulls = 1});
+    ASSERT_TRUE(pair.runUntil([&] { return pair.a().hasEvent<PeerInputRejected>(); }));
+    const std::string reason = pair.a().all<PeerInputRejected>().front().reason.text();
+    EXPECT_TRUE(reason.starts_with("outgoing push/pull failed: cannot connect")) << reason;
+    EXPECT_EQ(pair.a().node->counters().rejected, 0u);
+}
+
 TEST(Streams, PushPullResponseReflectsChanges) {
     TestCluster pair(2);
     const auto request = [&] {
