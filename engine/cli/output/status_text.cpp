@@ -41,7 +41,7 @@ std::string countsText(const diagnosis::ClusterStatus& status) {
             text +=
                 (text.empty() ? ": " : ", ") + std::to_string(count) + " " + memberStateName(state);
             if (state == diagnosis::MemberState::Left && removed > 0) {
-                text += " (" + std::to_string(std::min(removed, count)) + " removed)";
+                text += " (" + std::to_string(std::min(removed, count)) + " after failure)";
             }
         }
     }
@@ -90,7 +90,8 @@ Color verdictColor(const diagnosis::NodeVerdict& verdict) {
 
 TableCell verdictCell(const diagnosis::MemberStatus& member) {
     if (member.wasRemoved()) {
-        return {"removed", Color::Red};
+        // A stale leave intent has the same effect on gossip, so a removal is not certain.
+        return {"left (failed)", Color::Red};
     }
     const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
     return {std::string(diagnosis::verdictName(verdict.verdict)) +

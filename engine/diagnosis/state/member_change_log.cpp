@@ -55,7 +55,7 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
     if (lastKnown && lastKnown->verdict() != now.verdict()) {
         if (before.wasRemoved() && now.verdict() == Verdict::Alive) {
             add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
-                phrase("rejoined after its removal"));
+                phrase("rejoined after it was marked as left"));
         } else {
             addVerdictChange(lastKnown->verdict(), now);
         }

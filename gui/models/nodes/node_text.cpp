@@ -27,7 +27,7 @@ QString stateText(const NodeRecord& record) {
         return NodeRow::tr("leaving");
     }
     if (record.state() == MemberState::Left && record.status.wasRemoved()) {
-        return NodeRow::tr("removed");
+        return NodeRow::tr("left (failed)");
     }
     return TextFormat::stateLabel(record.state());
 }

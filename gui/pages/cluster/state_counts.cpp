@@ -45,7 +45,7 @@ int StateCounts::count(MemberState state) const {
 
 QString StateCounts::label(MemberState state) const {
     if (state == MemberState::Left && m_removedCount > 0) {
-        return tr("left (%1 removed)").arg(m_removedCount);
+        return tr("left (%1 after failure)").arg(m_removedCount);
     }
     return TextFormat::stateLabel(state);
 }

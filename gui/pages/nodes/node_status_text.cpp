@@ -107,7 +107,7 @@ QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
     const QString age =
         TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
     if (record.status.wasRemoved()) {
-        return bold(NodeStatusText::tr("Removed %1 ago.").arg(age)) +
+        return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
                NodeStatusText::tr(
                    "The node failed and was then marked as left, usually by force-leave or "
                    "autopilot.");

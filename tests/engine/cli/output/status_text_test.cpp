@@ -18,7 +18,7 @@ bool containsText(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
-TEST(StatusText, CountsRemovedNodes) {
+TEST(StatusText, DoesNotCallAFailedNodeThatIsMarkedAsLeftRemoved) {
     const auto removed = withChange(makeMember("b", {Verdict::Left}), [](auto& evaluation) {
         diagnosis::MemberHistory history;
         history.failedAt.emplace();
@@ -27,7 +27,9 @@ TEST(StatusText, CountsRemovedNodes) {
     });
     const std::string text =
         membersText(makeStatus({makeMember("a", {Verdict::Left}), removed}), kAnchor);
-    EXPECT_TRUE(text.starts_with("2 nodes: 2 left (1 removed)\n")) << text;
+    EXPECT_TRUE(text.starts_with("2 nodes: 2 left (1 after failure)\n")) << text;
+    EXPECT_NE(text.find("left (failed)"), std::string::npos) << text;
+    EXPECT_EQ(text.find("removed"), std::string::npos) << text;
 }
 
 TEST(StatusText, PrintsCountsAndSortsBySeverity) {

@@ -256,10 +256,10 @@ private:
     QString headlineText() const { return m_app.find<QWidget>("headlineBar").accessibleName(); }
 
     static void increment(QString& count) { count = QString::number(count.toInt() + 1); }
-    /// Returns the state with which a text starts. Serf's "leaving" and "removed" refine a state.
+    /// Returns the state with which a text starts. Serf's "leaving" refines a state.
     static QString parseState(const QString& text) {
         const QString word = text.section(QRegularExpression("\\W"), 0, 0).toLower();
-        return Values{{"leaving", "alive"}, {"removed", "left"}}.value(word, word);
+        return Values{{"leaving", "alive"}}.value(word, word);
     }
     /// The report shortens longer lists.
     static void addPeriod(Values& periods, const QString& node, const QString& state,

@@ -39,7 +39,7 @@ private Q_SLOTS:
         removed.history = history;
         status->members.edit(1) = {status->members[1].identity(), std::move(removed)};
         model.apply(builder.add(events::StatusEvaluated{status}).take());
-        QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 left (1 removed)"));
+        QCOMPARE(counts.summaryText(), QStringLiteral("1 alive, 1 left (1 after failure)"));
     }
 
     void showsStatesOnlyIfPresent() {
