@@ -105,8 +105,8 @@ Evidence collectEvidence(const Observations& observed) {
     evidence.cluster.add(Fact::PoolPartitioned,
                          observed.partitions.groups().size() > evidence.pools.size());
 
-    // 12. Reads all of the above. Removes and corrects symptoms, and merges `hostLinks` and
-    //     `registrySuccessors`. A removed symptom keeps the fact that pass 1 has added.
+    // 12. Reads all of the above. Removes and corrects symptoms and successors, and merges
+    //     `hostLinks` and `registrySuccessors`. A removed symptom keeps its fact from pass 1.
     reconcileEvidence(observed, evidence);
 
     // 13. Writes the facts of the later symptoms, and copies the cluster's facts to each node.

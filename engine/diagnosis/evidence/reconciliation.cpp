@@ -40,6 +40,48 @@ void mergeHostLinks(base::Instant now, Evidence& evidence) {
     });
 }
 
+/// Returns true if the new node `member` has peers, but is in no group with a node that was known
+/// before it. A node without peers may have restarted under a new name, and not have joined yet.
+bool isInAnotherCluster(const Observations& observed, std::size_t member) {
+    const ClusterSnapshot& snapshot = observed.snapshot;
+    std::set<std::size_t> earlierGroups;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        const MemberStatus* node = findStatus(snapshot, snapshot.responderName(responder));
+        if (node && !node->isSwimscopeNode() &&
+            node->joinedAt() < snapshot.status(member).joinedAt()) {
+            earlierGroups.insert(observed.partitions.groupIndex(responder));
+        }
+    }
+    bool hasPeers = false;
+    for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
+        if (!snapshot.reportedState(member, responder)) {
+            continue;
+        }
+        if (earlierGroups.contains(observed.partitions.groupIndex(responder))) {
+            return false;
+        }
+        if (snapshot.view(responder).rows.size() > 1) {
+            hasPeers = true;
+        }
+    }
+    return hasPeers && !earlierGroups.empty();
+}
+
+/// A seed's address can pass to a node of another cluster, which replaces no node of this one.
+void dropForeignSuccessors(const Observations& observed, Evidence& evidence) {
+    for (auto& [member, node] : evidence.nodes) {
+        // A later partition does not undo a replacement.
+        if (!node.facts.has(Fact::HasSuccessor) ||
+            observed.previous.successors.contains(node.name())) {
+            continue;
+        }
+        const auto successor = observed.snapshot.matrix().findMember(node.successor);
+        if (successor && isInAnotherCluster(observed, *successor)) {
+            node.facts.remove(Fact::HasSuccessor);
+        }
+    }
+}
+
 /// A registry identifies instances, so it overrides the successors that addresses and join times
 /// suggest.
 void applyRegistrySuccessors(Evidence& evidence) {
@@ -135,6 +177,7 @@ void markClosedPorts(const ClusterSnapshot& snapshot, Evidence& evidence) {
 
 void reconcileEvidence(const Observations& observed, Evidence& evidence) {
     const ClusterSnapshot& snapshot = observed.snapshot;
+    dropForeignSuccessors(observed, evidence);
     applyRegistrySuccessors(evidence);
     // Symptoms are removed first, because markClosedPorts() changes the kind that selects them.
     dropForwardingSymptoms(evidence);

@@ -1459,6 +1459,37 @@ TEST(Analyzer, NewNameAtDeadNodesAddressIsSuccessor) {
     EXPECT_EQ(scenario.status().successors.at("z-old"), "b-new");
 }
 
+// Seen with Serf: a dead seed was no longer reported after another cluster took its address.
+TEST(Analyzer, NodeOfAnotherClusterIsNoSuccessorUntilItJoins) {
+    AnalyzerFixture scenario;
+    const auto peers = memberNames("a", 3);
+    const std::string address = test::addressForName("seed").toString();
+    scenario.pollRound({"a-01", "a-02", "a-03", "seed"});
+    for (int round = 0; round < 8; ++round) {
+        scenario.wait(5s).feedNoResponse("seed", poller::FetchError::Refused);
+        scenario.pollRound(peers, [](ViewBuilder& view) { view.dead("seed"); }).status();
+    }
+    const auto pollStranger = [&](ViewBuilder view) {
+        scenario.feedView(view.polledAddress(address).alive("x-01").address(address).alive("x-02"));
+    };
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s);
+        pollStranger(ViewBuilder("x-01"));
+        scenario.pollRound(peers);
+        EXPECT_TRUE(scenario.status().successors.empty());
+        const auto namesSeed = [](const Finding& finding) {
+            return finding.isAlarm() && finding.nodes == std::vector<std::string>{"seed"};
+        };
+        EXPECT_TRUE(std::ranges::any_of(scenario.findings(), namesSeed)) << scenario.dump();
+    }
+
+    scenario.wait(5s);
+    pollStranger(ViewBuilder("x-01").alive("a-01").alive("a-02").alive("a-03"));
+    scenario.pollRound(
+        peers, [&](ViewBuilder& view) { view.alive("x-01").address(address).alive("x-02"); });
+    EXPECT_EQ(scenario.status().successors.at("seed"), "x-01");
+}
+
 /// One host joins and leaves repeatedly under alternating names. Only one name is running at a
 /// time, so this must not be reported as a duplicate address.
 TEST(Analyzer, LeftNodeDoesNotCauseDuplicateAddress) {
