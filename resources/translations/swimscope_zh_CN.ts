@@ -10187,6 +10187,10 @@
             <source>rejoined after it was marked as left</source>
             <translation>在被标记为已离开后重新加入</translation>
         </message>
+    <message>
+            <source>No reachable quorum in {0}: too few {1} servers respond</source>
+            <translation>{0} 中可访问的服务器未达到法定人数：有响应的 {1} 服务器过少</translation>
+        </message>
 </context>
 <context>
     <name>CommandLine</name>

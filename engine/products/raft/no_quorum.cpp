@@ -23,15 +23,31 @@ std::vector<std::string> listSilentServers(const Site& site) {
     return site.failed;
 }
 
-Phrase describeQuorumLoss(const Site& site) {
+/// Returns true if the silent servers that may still be running are a majority, so that this host
+/// may be on the minority side of a partition.
+bool mayHaveQuorumElsewhere(const ClusterSnapshot& snapshot, const Site& site,
+                            const std::vector<std::string>& silent) {
+    const auto mayBeRunning = [&snapshot](const std::string& name) {
+        const diagnosis::Reachability* reach = snapshot.reachability().find(name);
+        return !reach || !reach->isConnectionRefused();
+    };
+    return 2 * static_cast<std::size_t>(std::ranges::count_if(silent, mayBeRunning)) > site.size();
+}
+
+Phrase describeQuorumLoss(const ClusterSnapshot& snapshot, const Site& site) {
     const std::string_view product = site.traits().name;
     if (site.hasNeverElected) {
         return phrase("No quorum in {0}: {1} has never elected a leader", site.name, product);
     }
+    const bool doesMajorityRespond = 2 * site.responding.size() > site.size();
+    if (!doesMajorityRespond && mayHaveQuorumElsewhere(snapshot, site, listSilentServers(site))) {
+        return phrase("No reachable quorum in {0}: too few {1} servers respond", site.name,
+                      product);
+    }
     if (site.api) {
         return phrase("No quorum in {0}: {1} reports no leader", site.name, product);
     }
-    if (2 * site.responding.size() > site.size()) {
+    if (doesMajorityRespond) {
         return phrase("No quorum in {0}: no group has a majority of the servers", site.name);
     }
     return phrase("No quorum in {0}: too few {1} servers respond", site.name, product);
@@ -45,17 +61,6 @@ bool isRecoveringSite(const RuleContext& context, const Site& site) {
         const MemberStatus* server = findStatus(context.snapshot, name);
         return server && !server->isStartTimeEstimated() && server->verdictSince() > cutoff;
     });
-}
-
-/// Returns true if the silent servers that may still be running are a majority, so that this host
-/// may be on the minority side of a partition.
-bool mayHaveQuorumElsewhere(const ClusterSnapshot& snapshot, const Site& site,
-                            const std::vector<std::string>& silent) {
-    const auto mayBeRunning = [&snapshot](const std::string& name) {
-        const diagnosis::Reachability* reach = snapshot.reachability().find(name);
-        return !reach || !reach->isConnectionRefused();
-    };
-    return 2 * static_cast<std::size_t>(std::ranges::count_if(silent, mayBeRunning)) > site.size();
 }
 
 Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
@@ -175,7 +180,7 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
             .culprits(site.unjoined)
             .affected(site.responding)
             .since(site.outageSince)
-            .text(describeQuorumLoss(site))
+            .text(describeQuorumLoss(context.snapshot, site))
             .advice(adviseOnQuorumLoss(context, site));
         if (site.api) {
             addRaftEvidence(*site.api, finding);

@@ -104,7 +104,7 @@ std::vector<std::string> takeServerChanges(test::AnalyzerFixture& scenario, Chan
 }
 
 // Seen with Consul: on the minority side of a partition, the advice led to peers.json.
-TEST(ServerRules, QuorumAdviceMentionsPartitionUnlessTheServersHaveExited) {
+TEST(ServerRules, LostQuorumAllowsForAPartitionUnlessTheServersHaveExited) {
     for (const auto error : {poller::FetchError::TimedOut, poller::FetchError::Refused}) {
         test::AnalyzerFixture scenario;
         scenario.allowFindings({"dead s2", "dead s3", "dead whole cluster", "server-lost s2",
@@ -121,6 +121,18 @@ TEST(ServerRules, QuorumAdviceMentionsPartitionUnlessTheServersHaveExited) {
         EXPECT_EQ(finding->advice.english().find("rule out a partition") != std::string::npos,
                   error == poller::FetchError::TimedOut)
             << finding->advice.english();
+        EXPECT_EQ(finding->text.english(),
+                  error == poller::FetchError::TimedOut
+                      ? "No reachable quorum in dc1: too few Consul servers respond"
+                      : "No quorum in dc1: too few Consul servers respond");
+
+        // The API of a server in the minority does not know the leader of the majority.
+        pool.answers = {makeRaftAnswer("s1", "")};
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.text(findCause("no-quorum")),
+                  error == poller::FetchError::TimedOut
+                      ? "No reachable quorum in dc1: too few Consul servers respond"
+                      : "No quorum in dc1: Consul reports no leader");
     }
 }
 
@@ -899,7 +911,7 @@ TEST(ServerRules, ForceLeaveDoesNotRestoreQuorum) {
         pool.depart("s3", *list);
         pollConsul(scenario, {pool});
         EXPECT_EQ(scenario.text(findCause("no-quorum")),
-                  "No quorum in dc1: too few Consul servers respond");
+                  "No reachable quorum in dc1: too few Consul servers respond");
     }
 }
 
