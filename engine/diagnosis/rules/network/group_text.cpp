@@ -42,7 +42,11 @@ std::map<std::string, std::set<std::string>> collectTagValues(
 
 std::string findGroupTags(const RuleContext& context) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
-    if (groups.back().size() < 2) {
+    // The tags of one node fit its group by chance, and those of a Swimscope node are ignored.
+    const auto isCompared = [&context](const std::string& name) {
+        return !isSwimscopeNode(context.snapshot, name);
+    };
+    if (std::ranges::count_if(groups.back(), isCompared) < 2) {
         return {};
     }
     std::vector<std::map<std::string, std::set<std::string>>> others;

@@ -50,6 +50,31 @@ TEST(Partitions, DetectsTwoGroups) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+// Seen in the demo: while the groups formed, the title was "role=api (5 + 2 nodes)".
+TEST(Partitions, TitleNamesATagOnlyIfSeveralNodesHaveIt) {
+    for (const bool hasSwimscopeNode : {false, true}) {
+        AnalyzerFixture scenario;
+        const auto left = memberNames("a", 3);
+        const auto right = memberNames("b", 2);
+        for (const std::string& observer : concat(left, right)) {
+            ViewBuilder view(observer);
+            for (const std::string& name : concat(left, right)) {
+                const bool isInGroup = name[0] == observer[0];
+                view.row(name, isInGroup ? wire::NodeState::Alive : wire::NodeState::Dead, 1);
+                if (hasSwimscopeNode && name == "b-02") {
+                    view.tags({{"swimscope", "1"}});
+                } else {
+                    view.tags({{"role", name[0] == 'a' ? "web" : "api"}});
+                }
+            }
+            scenario.feedView(view);
+        }
+        EXPECT_EQ(scenario.text(CauseCode::Partition),
+                  hasSwimscopeNode ? "Network partition: 2 groups (3 + 2 nodes)"
+                                   : "Network partition: role=web | role=api (3 + 2 nodes)");
+    }
+}
+
 TEST(Partitions, UnidentifiedNodesJoinTheGroupThatTheyReportAlive) {
     AnalyzerFixture scenario;
     scenario.feedView(ViewBuilder("").polledAddress("127.0.0.1:9000").alive("a-01").alive("x"));
