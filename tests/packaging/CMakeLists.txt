@@ -36,7 +36,7 @@ add_test(NAME packaging.docs COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py ${PROJECT_SOURCE_DIR} ${programs})
 set_tests_properties(packaging.docs PROPERTIES LABELS gui TIMEOUT 300)
 
-# Runs the examples in docs/guides/applications.md, with one test per section. A test whose peer
+# Runs the examples in the README and the guides, with one test per section. A test whose peer
 # is missing is skipped with the reason. Sections whose peers need a download are in the full suite.
 set(full_sections applications_consul applications_nomad applications_loki_and_mimir)
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/docs_commands_test.py)

@@ -1,7 +1,7 @@
 """Usage: docs_commands_test.py CLI GUI PEER_DIRECTORY [TEST ...]
        docs_commands_test.py --list
 
-Runs the examples in docs/guides/applications.md against real peers, in a private network
+Runs the examples in the README and the guides against real peers, in a private network
 namespace that has only loopback. The language of a code block determines its use:
 
   sh       Shell commands. A command that ends with "&" runs until the end of the section.
@@ -57,7 +57,10 @@ def read_sections():
     for page in PAGES:
         text = (ROOT / page).read_text(encoding="utf-8")
         for heading, language, body in HEADING_OR_BLOCK.findall(text):
-            if heading:
+            if heading and page == "README.md":
+                # Its sections continue one example.
+                name = "test_readme"
+            elif heading:
                 name = "test_" + re.sub(r"\W+", "_", f"{Path(page).stem} {heading}".lower())
             elif language == "sh":
                 for match in COMMAND.finditer(body):
@@ -96,6 +99,14 @@ class CoverageTest(unittest.TestCase):
 
 class SectionTest(unittest.TestCase):
     """Has one test per section, named after the page and the heading."""
+
+    def test_readme(self):
+        self.require("serf")
+        self.run_section({"swimscope --observe": "states +3 alive",
+                          "swimscope-node status": "Gossip healthy: all 3 nodes alive",
+                          "swimscope-node send": "Confirmed by"})
+        for number in (1, 2, 3):
+            self.wait_for_log(f"web-{number}.log", "Received event: user-event: deploy")
 
     def test_applications_serf(self):
         self.require("serf")
