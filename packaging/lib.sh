@@ -95,12 +95,22 @@ as_root() {
     fi
 }
 
+explained_purpose=""
+
+# can_be_root PURPOSE: succeeds if as_root will work. Prints the purpose before it calls sudo.
 can_be_root() {
     if [ "$(id -u)" -eq 0 ]; then
         return 0
     fi
-    command -v sudo >/dev/null && sudo -p "Password of %p, to install Debian packages with apt: " true
+    command -v sudo >/dev/null || return 1
+    if [ "$1" != "$explained_purpose" ]; then
+        log_step "Using sudo to $1"
+        explained_purpose="$1"
+    fi
+    sudo true
 }
+
+can_install_missing() { can_be_root "install these packages with apt: ${missing[*]}"; }
 
 uses_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 
@@ -141,7 +151,7 @@ need_packages() {
     uses_apt || return 0
     find_missing "$@"
     [ "${#missing[@]}" -gt 0 ] || return 0
-    can_be_root ||
+    can_install_missing ||
         fail "Cannot install packages without root or sudo. Run as root: apt-get install ${missing[*]}"
     update_package_lists
     find_missing "$@"
@@ -159,7 +169,7 @@ apt_can_supply() {
     uses_apt || return 1
     find_missing "$@"
     if [ "${#missing[@]}" -gt 0 ]; then
-        if ! can_be_root; then
+        if ! can_install_missing; then
             log_step "Cannot install these packages without root or sudo: ${missing[*]}"
             return 1
         fi
@@ -224,7 +234,8 @@ download_package() {
         return 0
     fi
     # Missing or outdated package lists are the usual cause.
-    can_be_root && update_package_lists && (cd "$2" && run_quietly apt-get download -qq "$1")
+    can_be_root "update apt's package lists" && update_package_lists &&
+        (cd "$2" && run_quietly apt-get download -qq "$1")
 }
 
 # find_conda: prints the first installed program that creates conda environments.

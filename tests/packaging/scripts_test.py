@@ -162,6 +162,14 @@ class DependencyTest(ScriptCase):
         self.stub("cmake", "exit 1")
         self.assertIn("without root or sudo: libasio-dev", self.run_script("run", status=1))
 
+    def test_the_reason_for_sudo_is_printed_once_before_its_first_call(self):
+        self.stub("dpkg-query", MISSING_ASIO)
+        self.stub("id", "echo 1000")
+        self.stub("sudo", 'echo "sudo was called"; exec "$@"')
+        lines = [line for line in self.run_script("run").splitlines() if "sudo" in line]
+        self.assertEqual(lines[0], "== Using sudo to install these packages with apt: libasio-dev")
+        self.assertEqual(set(lines[1:]), {"sudo was called"})
+
     def test_a_host_without_cmake_gets_a_reason_and_tries_conda(self):
         self.stub("dpkg-query", MISSING_ASIO)
         self.stub("id", "echo 1000")
@@ -190,6 +198,22 @@ class RunTest(ScriptCase):
         (self.folder / "my.keys").write_text("the key", "utf-8")
         self.stub_gui('cat "$2"')
         self.assertIn("the key", self.run_script("run", "--key-file", "my.keys"))
+
+    def test_the_last_line_names_the_folder_of_both_programs(self):
+        self.stub_gui('echo summary >"$FOLDER/my clone/build/screenshots/summary.txt" || true')
+        for display in (":0", ""):
+            self.assertEqual(
+                self.run_script("run", DISPLAY=display).splitlines()[-1],
+                f"== The GUI (swimscope) and the CLI (swimscope-node) are in {self.clone}/build/dev/bin")
+
+    def test_a_run_without_a_display_shows_errors_but_no_warning_about_the_desktop(self):
+        self.stub_gui('[ -d "$XDG_RUNTIME_DIR" ] && [ -n "$LANG" ] || echo "Qt warning" >&2\n'
+                      'echo "This plugin does not support raise()" >&2\n'
+                      'echo "Invalid option" >&2; exit 2')
+        output = self.run_script("run", status=1, DISPLAY="")
+        self.assertEqual(output.splitlines()[-2:],
+                         ["Invalid option", "run: swimscope exited with status 2"])
+        self.assertNotRegex(output, "Qt warning|plugin")
 
     def test_a_rejected_option_stops_the_background_build(self):
         # The build keeps this pipe open for as long as it runs.
