@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 project(serf_member LANGUAGES CXX)
 
-find_package(Swimscope 0.7 REQUIRED)
+find_package(Swimscope 0.8 REQUIRED)
 add_executable(serf_member serf_member.cpp)
 target_link_libraries(serf_member PRIVATE Swimscope::cluster)

@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 project(hello LANGUAGES CXX)
 
-find_package(Swimscope 0.7 REQUIRED)
+find_package(Swimscope 0.8 REQUIRED)
 add_executable(hello hello.cpp)
 target_link_libraries(hello PRIVATE Swimscope::cluster)
