@@ -73,6 +73,11 @@ struct ActionDescriber {
         return phrase("The packet is lost. UDP does not retransmit it or notify the sender.");
     }
     Phrase operator()(const sim::BroadcastText& fault) const {
+        const bool hasStore = cluster.options().hasKeyValueStore;
+        if (hasStore && sim::KeyValueStore::isOversized(base::asText(fault.bytes))) {
+            return phrase("{0} sends “{1}” to each node over TCP. No node relays it.", subject,
+                          base::asText(fault.bytes));
+        }
         return phrase(
             "{0} queues the broadcast “{1}”. The application on each receiver will queue it again.",
             subject, base::asText(fault.bytes));

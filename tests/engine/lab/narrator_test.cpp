@@ -295,6 +295,17 @@ TEST(LabNarrator, ReportsABroadcastThatMissesNodes) {
     check.finish();
 }
 
+TEST(LabNarrator, StatesWhetherAWriteIsGossipedOrSentOverTcp) {
+    const auto narrate = [](std::string_view value) {
+        NarrationCheck check(sim::Protocol::Memberlist, 4, "key-value-store\n");
+        EXPECT_TRUE(check.run().apply(sim::BroadcastText{1, base::toBytes(value)}));
+        return check.moments().at(0).text.english();
+    };
+    EXPECT_TRUE(narrate("a (700 B)").starts_with("n1 queues the broadcast"));
+    EXPECT_EQ(narrate("a (701 B)"),
+              "n1 sends “a (701 B)” to each node over TCP. No node relays it.");
+}
+
 TEST(LabNarrator, FollowsADeathWithoutHelpersOrPeers) {
     using enum Moment::Kind;
     NarrationCheck check(sim::Protocol::Swim, 2);
