@@ -15,6 +15,8 @@
 
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/payload/invalid_source.h"
+#include "engine/app_protocols/payload/payload.h"
+#include "engine/json/json.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/payload_text.h"
