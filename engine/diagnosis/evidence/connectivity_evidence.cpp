@@ -667,8 +667,8 @@ private:
     }
 
     /// Returns true if the node's silence began together with `other`, and its last failed poll is
-    /// not much later than the end of `other`. Nodes that share an outage are marked down, and
-    /// return, one after another.
+    /// not much later than the end of `other`. The times need not be equal, because the nodes of
+    /// one outage are marked down one after another, and also return that way.
     static bool sharesOutage(const Reachability& reach, const Absence& other) {
         if (std::chrono::abs(other.from - reach.unresponsiveSince()) > kOutageRecoveryTime) {
             return false;

@@ -8,8 +8,8 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Behind a port forward, failed polls and routine pings are expected, so they show nothing about
-/// the nodes.
+/// Behind a port forward, polls and routine pings are expected to fail. Their failures therefore
+/// show nothing about the nodes.
 void dropForwardingSymptoms(Evidence& evidence) {
     if (!evidence.cluster.has(Fact::Forwarded)) {
         return;
