@@ -55,7 +55,7 @@ const std::vector<JournalKindInfo>& listKinds() {
         {UdpBlocked, "udpBlocked", phrase("probe"), Traffic},
         {PushPull, "pushPull", phrase("push/pull"), Traffic},
         {PollFailed, "pollFailed", phrase("poll failed"), Traffic},
-        {Rejected, "rejected", phrase("rejected"), Traffic},
+        {Rejected, "rejected", phrase("error"), Traffic},
         {InternalQuery, "internalQuery", phrase("query"), Traffic},
         {Health, "health", phrase("health"), Session},
         {Diagnosis, "diagnosis", phrase("diagnosis"), Session},

@@ -3438,10 +3438,6 @@
             <translation>本地节点</translation>
         </message>
         <message>
-            <source>rejected</source>
-            <translation>拒绝</translation>
-        </message>
-        <message>
             <source>join</source>
             <translation>加入</translation>
         </message>
@@ -10194,6 +10190,10 @@
         <message>
             <source>{0} sends “{1}” to each node over TCP. No node relays it.</source>
             <translation>{0} 通过 TCP 把“{1}”发给每个节点。没有节点会转发它。</translation>
+        </message>
+        <message>
+            <source>error</source>
+            <translation>错误</translation>
         </message>
     </context>
     <context>

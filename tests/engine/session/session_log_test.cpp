@@ -81,7 +81,7 @@ TEST_F(SessionLogTest, LogsABurstOfRejectionsOnce) {
         log(swim::Event(swim::PeerInputRejected{{}, base::phrase("empty packet")}),
             std::chrono::milliseconds(100 * i));
     }
-    const std::string line = "warning session: rejected: empty packet\n";
+    const std::string line = "warning session: error: empty packet\n";
     EXPECT_EQ(takeLines(), line);
 }
 
