@@ -104,7 +104,7 @@ class SectionTest(unittest.TestCase):
         self.require("serf")
         self.run_section({"swimscope --observe": "states +3 alive",
                           "swimscope-node status": "Gossip healthy: all 3 nodes alive",
-                          "swimscope-node send": "Confirmed by"})
+                          "swimscope-node send": r"\A(?![\s\S]*firewall)[\s\S]*Confirmed by"})
         for number in (1, 2, 3):
             self.wait_for_log(f"web-{number}.log", "Received event: user-event: deploy")
 

@@ -50,7 +50,8 @@ void JoinNotifier::reportNodeIdentity(const events::SessionStarted& identity) {
         notifyOnce(NoticeSeverity::Info, *note);
     }
     const std::uint16_t wanted = m_config.listen.front().port;
-    if (wanted != 0 && m_address.bound().port != wanted) {
+    // No other host reaches a loopback address, so the advice about the firewall would be wrong.
+    if (wanted != 0 && m_address.bound().port != wanted && !m_address.bound().ip.isLoopback()) {
         notifyOnce(NoticeSeverity::Warning,
                    base::phrase("Port {0} is in use, so the local node listens on port {1}. Check "
                                 "that the firewall allows inbound UDP and TCP on that port.",
