@@ -196,8 +196,10 @@ public:
     }
 
     constexpr void add(Fact fact, bool isPresent = true) {
-        const auto bit = static_cast<unsigned>(fact);
-        m_words[bit / 64] |= std::uint64_t{isPresent} << bit % 64;
+        if (isPresent) {
+            const auto bit = static_cast<unsigned>(fact);
+            m_words[bit / 64] |= std::uint64_t{1} << bit % 64;
+        }
     }
     constexpr void remove(Fact fact) {
         const auto bit = static_cast<unsigned>(fact);

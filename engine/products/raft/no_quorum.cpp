@@ -78,7 +78,7 @@ Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
     if (stopped.empty()) {
         return renamed;
     }
-    const Phrase restart = phrase(
+    Phrase restart = phrase(
         "Check {0}, and restart a stopped server with its address and data directory. Only if "
         "servers are lost permanently, follow {1}'s outage recovery with peers.json.",
         formatList(stopped, kMaxRaftPeers), site.traits().name);
