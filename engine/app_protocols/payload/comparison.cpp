@@ -255,7 +255,9 @@ private:
                                 first.value->text == second.value->text;
         if (!isSameKind) {
             addDifference({&first}, {&second});
-        } else if (type == json::Type::Object) {
+            return;
+        }
+        if (type == json::Type::Object) {
             compareObjects(first, second);
         } else if (type == json::Type::Array && !first.isPair) {
             compareLists(listChildren(first), listChildren(second));

@@ -303,7 +303,7 @@ base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
         return formatLine(text, maxChars);
     }
     const json::Value content = wrapInTypeByteCall(decoded.typeByte, std::move(decoded.value));
-    const base::Phrase line = formatLine(unescapeBytes(json::write(content)), maxChars);
+    base::Phrase line = formatLine(unescapeBytes(json::write(content)), maxChars);
     if (isPlainJson) {
         return line;
     }

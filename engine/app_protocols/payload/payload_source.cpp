@@ -398,7 +398,8 @@ base::Phrase describeResizedField(const PayloadSource& source) {
     return encodePayload(source).warning;
 }
 
-base::Result<PayloadSource> readPayloadSource(std::string text, const SourceOptions& options) {
+base::Result<PayloadSource> readPayloadSource(const std::string& text,
+                                              const SourceOptions& options) {
     const DecodedPayload sample = decodePayload(options.sample, PayloadForm::Typed);
     PayloadSource source{options.syntax.value_or(Syntax::Text), text, options.typeByte};
     if (sample.isStructured()) {

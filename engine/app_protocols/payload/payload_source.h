@@ -75,7 +75,8 @@ struct SourceOptions {
 ///
 /// Fails for notation without a format, for masked or shortened text without a format, and for text
 /// that contradicts the options. encodePayload() reports all other errors.
-base::Result<PayloadSource> readPayloadSource(std::string text, const SourceOptions& options = {});
+base::Result<PayloadSource> readPayloadSource(const std::string& text,
+                                              const SourceOptions& options = {});
 /// Returns true for self-contained text that is not plain, and for a preview with its label.
 bool namesPayloadFormat(std::string_view text);
 

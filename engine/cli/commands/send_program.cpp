@@ -457,7 +457,7 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    base::Result<base::Bytes> encoded = options.encoding.encode(std::move(payload));
+    base::Result<base::Bytes> encoded = options.encoding.encode(payload);
     if (!encoded) {
         printError(stdio.errors, encoded.error().phrase().english());
         return options::kExitUsage;

@@ -33,8 +33,8 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
     return {};
 }
 
-base::Result<base::Bytes> PayloadOptions::encode(std::string text) const {
-    const auto input = app_protocols::readPayloadSource(std::move(text), source);
+base::Result<base::Bytes> PayloadOptions::encode(const std::string& text) const {
+    const auto input = app_protocols::readPayloadSource(text, source);
     if (!input) {
         return input.failure();
     }

@@ -15,7 +15,7 @@ struct PayloadOptions {
     /// Sets the option `name`, which must be one of kNames. Fails if `value` is invalid.
     base::Status set(std::string_view name, std::string_view value);
     /// Fails with the reason and its position in `text`.
-    base::Result<base::Bytes> encode(std::string text) const;
+    base::Result<base::Bytes> encode(const std::string& text) const;
 
     static constexpr std::string_view kNames[] = {"--format", "--sample", "--type-byte"};
     app_protocols::SourceOptions source{};

@@ -300,7 +300,10 @@ std::optional<base::Instant> SuspicionTracker::findLastLeave(std::string_view no
 base::Instant SuspicionTracker::findFailureStart(std::string_view node, Verdict verdict,
                                                  const Reachability* reach) const {
     const bool hasFailed = verdict == Verdict::Suspect || verdict == Verdict::Dead;
-    const auto known = hasFailed && reach ? m_targets.find(node) : m_targets.end();
+    if (!hasFailed || !reach) {
+        return base::Instant::min();
+    }
+    const auto known = m_targets.find(node);
     if (known == m_targets.end() || !known->second.deadAt) {
         return base::Instant::min();
     }

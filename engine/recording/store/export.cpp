@@ -169,7 +169,7 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
     if (base::Status locked = lockDatabase(lock, path); !locked) {
         return locked;
     }
-    const base::Status written = writeExport(
+    base::Status written = writeExport(
         source, Database(file.temporaryPath(), Database::Access::Write, path), range, percent);
     if (!written) {
         return written;

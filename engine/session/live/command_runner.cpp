@@ -415,7 +415,7 @@ base::Status CommandRunner::sendAsMember(const SendCommand& send) {
     base::Bytes& bytes = prepared.encoded.bytes;
     m_outbox.recipients().recordBytes(m_id, bytes);
     if (send.reliable) {
-        sendToNode(swim::SendReliable{send.node, std::move(bytes)});
+        sendToNode(swim::SendReliable{send.node, bytes});
     } else {
         sendToNode(swim::SendBestEffort{send.node, std::move(bytes)});
     }

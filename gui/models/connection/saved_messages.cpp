@@ -47,9 +47,10 @@ QJsonArray encodeRecipients(const QList<RecipientEntry>& recipients) {
 /// Returns no recipients if one is invalid. An empty filter would select every node.
 QList<RecipientEntry> decodeRecipients(const QJsonArray& array) {
     QList<RecipientEntry> recipients;
-    for (const QJsonValue& value : array) {
+    for (const auto& value : array) {
+        const QJsonObject entry = value.toObject();
         for (const auto& [kind, key] : kRecipientKeys) {
-            if (const QString text = value[key].toString(); !text.trimmed().isEmpty()) {
+            if (const QString text = entry[key].toString(); !text.trimmed().isEmpty()) {
                 recipients.append({kind, text});
                 break;
             }

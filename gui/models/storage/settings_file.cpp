@@ -61,7 +61,7 @@ QVariant SettingsFile::value(const QString& key, const QVariant& fallback) {
 }
 
 QString SettingsFile::change(const std::function<void(QVariantMap& values)>& edit) {
-    const QString error = editSettingsFile(path(), edit);
+    QString error = editSettingsFile(path(), edit);
     if (!error.isEmpty()) {
         // The last change is made while the window closes.
         qWarning("%s", qUtf8Printable(error));
