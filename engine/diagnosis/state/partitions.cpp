@@ -29,6 +29,7 @@ Partitions::Partitions(const ClusterSnapshot& snapshot, const std::set<std::stri
     }
     rebuildGroups();
     mergeOverlappingGroups();
+    mergeLeftGroups();
 }
 
 /// Returns true if all responding nodes report each other alive. This is the common case and can be
@@ -162,6 +163,29 @@ void Partitions::mergeOverlappingGroups() {
         unite(overlap->first, overlap->second);
         rebuildGroups();
     }
+}
+
+/// Returns true if each node of the group lists itself as left.
+bool Partitions::hasLeft(const Group& group) const {
+    return std::ranges::all_of(group, [this](std::size_t responder) {
+        return m_rows[responder] && reportsSelfAsLeft(m_snapshot.matrix(), *m_rows[responder]);
+    });
+}
+
+/// Merges the groups that have left into the largest remaining group, or else with each other.
+void Partitions::mergeLeftGroups() {
+    if (!isPartitioned()) {
+        return;
+    }
+    const auto remaining =
+        std::ranges::find_if(m_groups, [this](const Group& group) { return !hasLeft(group); });
+    const Group& target = remaining == m_groups.end() ? m_groups.front() : *remaining;
+    for (const Group& group : m_groups) {
+        if (hasLeft(group)) {
+            unite(target.front(), group.front());
+        }
+    }
+    rebuildGroups();
 }
 
 bool Partitions::isSplitByLonePods() const {

@@ -14,6 +14,8 @@ namespace swimscope::diagnosis {
 /// Gossip that is still spreading does not create a group, because a suspected or newly joined node
 /// still reports its peers alive. In a partition, neither side reports the other alive, which
 /// happens only after probes have failed.
+/// Nodes that have left do not form a group either. They respond until they exit, and report no
+/// peer alive if the whole cluster shuts down.
 class Partitions {
 public:
     /// `loneNodes` is PodTracker::loneNodes. The arguments must outlive the object.
@@ -46,6 +48,8 @@ private:
     bool hasMutuallyAlivePair(const Group& a, const Group& b) const;
     void rebuildGroups();
     void mergeOverlappingGroups();
+    bool hasLeft(const Group& group) const;
+    void mergeLeftGroups();
 
     const ClusterSnapshot& m_snapshot;
     const std::set<std::string>& m_loneNodes;

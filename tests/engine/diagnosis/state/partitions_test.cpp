@@ -50,6 +50,39 @@ TEST(Partitions, DetectsTwoGroups) {
     EXPECT_EQ(scenario.findings().size(), 1u) << scenario.dump();
 }
 
+// Seen with 29 Go nodes that received SIGTERM together and responded while they waited in Leave().
+TEST(Partitions, NodesThatHaveLeftFormNoGroup) {
+    for (const int remainingCount : {0, 1, 6}) {
+        SCOPED_TRACE(remainingCount);
+        AnalyzerFixture scenario;
+        const auto leaving = memberNames("a", 5);
+        const auto remaining = memberNames("b", remainingCount);
+        addGroupViews(scenario, remaining, leaving, wire::NodeState::Left);
+        for (const std::string& observer : leaving) {
+            ViewBuilder view(observer);
+            for (const std::string& name : leaving) {
+                view.row(name, wire::NodeState::Left, 1);
+            }
+            scenario.feedView(view);
+        }
+        EXPECT_TRUE(scenario.status().partitions.empty());
+        EXPECT_EQ(scenario.find(CauseCode::Partition), nullptr) << scenario.dump();
+        EXPECT_EQ(scenario.find(CauseCode::Isolated), nullptr) << scenario.dump();
+    }
+}
+
+TEST(Partitions, NodeThatHasLeftHidesNoPartition) {
+    AnalyzerFixture scenario;
+    const auto left = memberNames("a", 3);
+    const auto right = memberNames("b", 2);
+    addGroupViews(scenario, left, right, wire::NodeState::Dead);
+    addGroupViews(scenario, right, left, wire::NodeState::Dead);
+    scenario.feedView(ViewBuilder("c").row("c", wire::NodeState::Left, 1));
+    ASSERT_EQ(scenario.status().partitions.size(), 2u);
+    EXPECT_EQ(scenario.status().partitions[1], right);
+    EXPECT_NE(scenario.find(CauseCode::Partition), nullptr) << scenario.dump();
+}
+
 // Seen in the demo: while the groups formed, the title was "role=api (5 + 2 nodes)".
 TEST(Partitions, TitleNamesATagOnlyIfSeveralNodesHaveIt) {
     for (const bool hasSwimscopeNode : {false, true}) {
