@@ -106,14 +106,17 @@ QString describeDeadNode(const NodeRecord& record, const diagnosis::ClusterStatu
 QString describeLeftNode(const NodeRecord& record, base::WallTime now) {
     const QString age =
         TextFormat::age(timeBetween(record.since, now), record.status.isStartTimeEstimated());
+    QString since = bold(NodeStatusText::tr("Left %1 ago.").arg(age));
     if (record.status.wasRemoved()) {
-        return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
-               NodeStatusText::tr(
-                   "The node failed and was then marked as left, usually by force-leave or "
-                   "autopilot.");
+        return since + NodeStatusText::tr(
+                           "The node failed and was then marked as left, usually by force-leave or "
+                           "autopilot.");
     }
-    return bold(NodeStatusText::tr("Left %1 ago.").arg(age)) +
-           NodeStatusText::tr("The node left gracefully.");
+    // A leave that was not observed looks the same as a failure and a force-leave.
+    if (record.status.isStartTimeEstimated()) {
+        return since;
+    }
+    return since + NodeStatusText::tr("The node left gracefully.");
 }
 
 /// Gives times instead of ages, because a capture can be days old.

@@ -238,6 +238,18 @@ private Q_SLOTS:
         QVERIFY(nodeStatusText(*record, m_builder.now()).contains("left gracefully"));
     }
 
+    // After a force-leave, a late observer finds the same entry.
+    void doesNotCallAnUnobservedLeaveGraceful() {
+        swimscope::diagnosis::NodeEvaluation evaluation;
+        evaluation.isStartTimeEstimated = true;
+        NodeRecord record = makeNodeRecord({}, evaluation);
+        setVerdict(record, {swimscope::diagnosis::Verdict::Left});
+        record.since = m_builder.now();
+        const QString status = nodeStatusText(record, m_builder.after(5000).now());
+        QVERIFY2(status.contains("Left more than"), qPrintable(status));
+        QVERIFY2(!status.contains("gracefully"), qPrintable(status));
+    }
+
     void escapesMarkupInNodeNames() {
         applyEvents(m_builder.suspected("web-1", "<img src=x>"));
         m_view->setNode("web-1");
