@@ -67,8 +67,9 @@ void addHistoryEvidence(const ClusterSnapshot& snapshot, Finding& finding) {
                      formatList(names)));
     if (names.size() == finding.nodes.size() &&
         (finding.cause == CauseCode::Dead || isSymptom(finding.cause))) {
-        finding.advice = base::phrase("Check whether {0} should be running. If not, select Forget.",
-                                      formatList(names));
+        finding.advice = base::phrase(
+            "Check whether {0} should be running. If not, right-click its row and select Forget.",
+            formatList(names));
         finding.advisesRemoval = false;
     }
 }

@@ -274,7 +274,7 @@ base::Phrase formatMessageResult(const MessageRecord& message) {
         append(countCopies(message));
     }
     if (message.isHistorical) {
-        append(base::phrase("Sent before this session"));
+        append(base::phrase("Sent before the join"));
     }
     if (message.isSample && message.transmissions.empty()) {
         append(base::phrase("Sample: a node may miss it"));

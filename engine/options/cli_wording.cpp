@@ -124,9 +124,9 @@ constexpr CliWording kCliWordings[] = {
      "command.",
      "The container has no shell. For a Kubernetes pod, use --kube instead of --via."},
     // Monitoring
-    {"Check whether {0} should be running. If not, select Forget.",
+    {"Check whether {0} should be running. If not, right-click its row and select Forget.",
      "Check whether {0} should be running. If not, run \"acknowledge\".", kConsole},
-    {"Check whether {0} should be running. If not, select Forget.",
+    {"Check whether {0} should be running. If not, right-click its row and select Forget.",
      "Check whether {0} should be running."},
     {"Check whether the condition lasts for {0} more.",
      "Check with --watch 5s whether the condition lasts for {0} more."},

@@ -5274,8 +5274,8 @@
             <translation>未发送</translation>
         </message>
         <message>
-            <source>Sent before this session</source>
-            <translation>在本次会话之前发送</translation>
+            <source>Sent before the join</source>
+            <translation>在加入之前发送</translation>
         </message>
         <message>
             <source>The service has no running cluster named &quot;{0}&quot;. Its clusters: {1}</source>
@@ -6720,8 +6720,8 @@
             <translation>仅见于历史记录，有响应的节点均未列出：{0}</translation>
         </message>
         <message>
-            <source>Check whether {0} should be running. If not, select Forget.</source>
-            <translation>检查 {0} 是否应当运行。如果不应运行，请选择“忘记”。</translation>
+            <source>Check whether {0} should be running. If not, right-click its row and select Forget.</source>
+            <translation>检查 {0} 是否应当运行。如果不应运行，请右键单击它所在的行并选择“忘记”。</translation>
         </message>
         <message>
             <source>Invalid {0}: expected a number</source>
@@ -8926,8 +8926,8 @@
             <translation>{0} 发生故障，现被列为已离开</translation>
         </message>
         <message>
-            <source>The seed&apos;s member list has no live peer</source>
-            <translation>种子节点的成员表中没有存活的对等节点</translation>
+            <source>The contacted node lists no live peer</source>
+            <translation>所联系节点的成员表中没有存活的对等节点</translation>
         </message>
         <message>
             <source>other nodes can join at {0}</source>
@@ -10072,8 +10072,8 @@
             <translation>此前的怀疑或标签更改：{0}</translation>
         </message>
         <message>
-            <source>Serf statuses: one agent sampled for each of up to {0} nodes, so a node stuck in leaving can be missed</source>
-            <translation>Serf 状态：最多查询 {0} 个节点，每个节点只抽查一个 agent，因此可能遗漏卡在“正在离开”状态的节点</translation>
+            <source>Serf statuses: only sampled, so a node stuck in leaving can be missed</source>
+            <translation>Serf 状态：仅作抽查，因此可能遗漏卡在“正在离开”状态的节点</translation>
         </message>
         <message>
             <source>Group {0} has the leader of {1}: {2}</source>

@@ -313,9 +313,7 @@ void SerfStatusTracker::summarize(const ClusterStatus& status, const Observation
     } else if (m_agents.size() > 1) {
         summary.checks.push_back(
             {Check::Kind::Product, Check::State::Partial,
-             phrase("Serf statuses: one agent sampled for each of up to {0} nodes, so a node stuck "
-                    "in leaving can be missed",
-                    kStatusLookupCount),
+             phrase("Serf statuses: only sampled, so a node stuck in leaving can be missed"),
              "serf-statuses"});
     }
     // The products that build on Serf state their own limit.

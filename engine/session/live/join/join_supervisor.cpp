@@ -346,7 +346,7 @@ io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
     if (!dialed.ok) {
         m_diagnoser.diagnose(targets, dialed.text.phrase());
     } else if (!hasPeers()) {
-        m_diagnoser.diagnose(targets, base::phrase("The seed's member list has no live peer"));
+        m_diagnoser.diagnose(targets, base::phrase("The contacted node lists no live peer"));
     } else {
         m_diagnoser.reset();
         m_refused.reset();
