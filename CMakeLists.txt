@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(Swimscope VERSION 0.8.0 LANGUAGES CXX)
 
 # As a subproject, Swimscope builds only the library (packaging/library).
@@ -26,13 +26,15 @@ if(PROJECT_IS_TOP_LEVEL)
   string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 endif()
 
-if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12) OR
-   (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14))
-  message(FATAL_ERROR "Invalid compiler: expected at least GCC 12 or Clang 14")
+if((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16) OR
+   (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))
+  message(FATAL_ERROR "Invalid compiler: expected at least GCC 16 or Clang 22")
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# No source imports a module, and a scan would preprocess each source twice.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
@@ -51,8 +53,6 @@ endif()
 add_library(swimscope_build_flags INTERFACE)
 target_compile_options(swimscope_build_flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow
   -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough $<$<BOOL:${SWIMSCOPE_WERROR}>:-Werror>)
-# GCC 12 falsely reports overlapping copies for an optimized "text" + std::string (GCC bug 105651).
-target_compile_options(swimscope_build_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)
 # Below -O2, GCC lacks the data flow analysis that this warning needs.
 target_compile_options(swimscope_build_flags INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Debug>>:-Wno-maybe-uninitialized>)
@@ -100,9 +100,8 @@ if(SWIMSCOPE_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Svg LinguistTools
     OPTIONAL_COMPONENTS DBus)
   get_target_property(moc Qt6::moc LOCATION)
-  # Each target sets AUTOMOC_EXECUTABLE, because that property has no default before CMake 3.27.
-  set(moc_wrapper ${PROJECT_BINARY_DIR}/moc-wrapper)
-  configure_file(packaging/moc-wrapper.in ${moc_wrapper} @ONLY)
+  set(CMAKE_AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/moc-wrapper)
+  configure_file(packaging/moc-wrapper.in ${CMAKE_AUTOMOC_EXECUTABLE} @ONLY)
   add_subdirectory(gui)
 endif()
 foreach(layer ${SWIMSCOPE_NO_UNITY})

@@ -6,7 +6,6 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 # Like swimscope_add_layer, for Qt. QT_NO_KEYWORDS keeps `emit` from breaking the standard library.
 function(swimscope_add_gui_layer name)
   swimscope_add_layer(${name} ${ARGN})
-  set_target_properties(swimscope_${name} PROPERTIES AUTOMOC_EXECUTABLE ${moc_wrapper})
   target_compile_definitions(swimscope_${name} PUBLIC QT_NO_KEYWORDS)
   target_link_libraries(swimscope_${name} PUBLIC Qt6::Widgets)
   if(SWIMSCOPE_PCH)

@@ -42,7 +42,7 @@ if(SWIMSCOPE_STATIC AND NOT APPLE AND NOT SWIMSCOPE_FUZZ AND NOT CMAKE_CXX_FLAGS
 endif()
 
 # Man pages and shell completions, generated from the programs' --help output.
-find_package(Python3 3.9 COMPONENTS Interpreter)
+find_package(Python3 3.15 COMPONENTS Interpreter)
 if(Python3_FOUND)
   set(manual ${CMAKE_CURRENT_BINARY_DIR}/manual)
   list(TRANSFORM programs REPLACE "(.+)" "$<TARGET_FILE:\\1>" OUTPUT_VARIABLE program_files)

@@ -9,11 +9,11 @@ dependencies:
   # Tools
   - binutils
   - ccache
-  - cmake >=3.25
-  - gxx
+  - cmake >=4.4
+  - gxx >=16
   - ninja
   - pkg-config
-  - python >=3.9
+  - python >=3.15
   # Libraries
   - asio
   - c-ares

@@ -15,7 +15,7 @@ export CCACHE_DEPEND=1
 # Debian package names, valid for Debian 12 and 13. A name that ends in "?" is installed only if the
 # release has such a package.
 cli_build_packages=(
-    g++ cmake ninja-build ccache pkgconf
+    binutils libc6-dev ninja-build ccache pkgconf
     libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
     libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev libyaml-dev
     nlohmann-json3-dev libpcap-dev
@@ -30,7 +30,7 @@ virtual_display_packages=(xvfb xauth)
 # QtTest prints a backtrace after a crash only if gdb is installed.
 test_packages=(
     "${build_packages[@]}" "${window_packages[@]}" "${virtual_display_packages[@]}"
-    libgtest-dev libgmock-dev python3 golang-go golang-github-hashicorp-memberlist-dev dbus-daemon gdb
+    libgtest-dev libgmock-dev golang-go golang-github-hashicorp-memberlist-dev dbus-daemon gdb
     golang-google-protobuf-dev
     tmux
 )
@@ -39,13 +39,18 @@ full_test_packages=(
     iproute2 nftables fonts-noto-core doxygen man-db fish zsh weston qt6-wayland
     openssh-client libwrap0 'libwtmpdb0?' tcpdump
 )
-developer_packages=(clang clang-tidy libclang-rt-dev libbenchmark-dev gcovr)
+developer_packages=(clang-22 clang-tidy-22 libclang-rt-22-dev libbenchmark-dev)
 # Installing these packages would start a service, so unpack_peers only unpacks them.
 peer_packages=(serf prometheus 'promtool?' prometheus-alertmanager)
 
 peers_prefix="$root/build/peers"
 conda_prefix="$root/build/conda"
+toolchain_prefix="$root/build/toolchain"
 zig_prefix="$root/build/zig"
+# The oldest supported versions, as in CMakeLists.txt and environment.yml.
+gcc_version=16
+cmake_version=4.4
+python_version=3.15
 # Zig's standard library changes with each minor version.
 zig_version=0.15
 # Further options of each call of configure.
@@ -162,8 +167,7 @@ need_packages() {
 }
 
 # apt_can_supply NAME...: succeeds if the packages are installed or apt can install them, and if its
-# Qt is recent enough. Releases with such a Qt also have a recent compiler and CMake. On a system
-# with apt, a failure prints the reason.
+# Qt is recent enough. On a system with apt, a failure prints the reason.
 apt_can_supply() {
     local qt
     uses_apt || return 1
@@ -238,6 +242,9 @@ download_package() {
         (cd "$2" && run_quietly apt-get download -qq "$1")
 }
 
+micromamba_advice="Install micromamba, which needs no root, and run this command again: \
+https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html"
+
 # find_conda: prints the first installed program that creates conda environments.
 find_conda() {
     local program
@@ -248,30 +255,96 @@ find_conda() {
     return 1
 }
 
+# install_from_conda NAME PREFIX PACKAGE...: replaces the folder PREFIX with a conda environment.
+install_from_conda() {
+    local conda
+    conda="$(find_conda)" || fail "Cannot install $1 from conda-forge. $micromamba_advice"
+    log_step "Installing $1 in $2"
+    rm -rf "$2"
+    run_quietly "$conda" create -q -y -p "$2" --override-channels -c conda-forge "${@:3}" </dev/null ||
+        fail "Cannot install $1: see the output above"
+}
+
+# need_pypi_program NAME VERSION: installs the program in build/NAME-VERSION, and puts it on PATH.
+need_pypi_program() {
+    local prefix="$root/build/$1-$2"
+    if [ ! -x "$prefix/bin/$1" ]; then
+        log_step "Installing $1 in $prefix"
+        run_quietly python3 -m venv "$prefix"
+        run_quietly "$prefix/bin/python" -m pip install "$1==$2"
+    fi
+    PATH="$prefix/bin:$PATH"
+}
+
+# has_version MINIMUM COMMAND...: succeeds if the first number that the command prints is a version
+# of at least MINIMUM.
+has_version() {
+    [[ "$("${@:2}" 2>/dev/null)" =~ [0-9]+(\.[0-9]+)* ]] &&
+        printf '%s\n' "$1" "${BASH_REMATCH[0]}" | sort -C -V
+}
+
+has_system_toolchain() {
+    has_version "$gcc_version" "${CXX:-c++}" -dumpversion &&
+        has_version "$cmake_version" cmake --version &&
+        has_version "$python_version" python3 --version
+}
+
+# Installs GCC, CMake and Python in toolchain_prefix, unless they are there. Its folder bin has only
+# these programs, so that CMake finds the libraries of the system and not those of conda-forge. The
+# folder also works under another path, such as in a Debian root.
+install_toolchain() {
+    local bin="$toolchain_prefix/bin" machine program
+    if [ -x "$bin/c++" ]; then
+        return
+    fi
+    machine="$(uname -m)"
+    install_from_conda "GCC $gcc_version" "$toolchain_prefix/gcc" \
+        "gxx_impl_linux-${machine#x86_}=$gcc_version"
+    install_from_conda "CMake $cmake_version and Python $python_version" "$toolchain_prefix/tools" \
+        "cmake=$cmake_version" "python=$python_version"
+    # This file would make each program load the libraries of conda-forge, such as its zlib.
+    rm -f "$toolchain_prefix"/gcc/lib/gcc/*/*/specs
+    mkdir -p "$bin"
+    for program in cmake ctest python3; do
+        ln -sf "../tools/bin/$program" "$bin"
+    done
+    ln -sf "../gcc/bin/$machine-conda-linux-gnu-gcov" "$bin/gcov"
+    ln -sf c++ "$bin/g++"
+    # An existing build folder would keep its compiler.
+    rm -f build/*/CMakeCache.txt
+    install packaging/conda-gcc "$bin/c++"
+}
+
+# Provides the required GCC, CMake and Python on a system with apt, whose own packages may be too
+# old. An installed toolchain stays in use until it is deleted.
+need_toolchain() {
+    uses_apt || return 0
+    if [ ! -x "$toolchain_prefix/bin/c++" ]; then
+        if has_system_toolchain; then
+            return
+        fi
+        log_step "Cannot use the tools on PATH: expected at least GCC $gcc_version," \
+            "CMake $cmake_version and Python $python_version"
+        install_toolchain
+    fi
+    export PATH="$toolchain_prefix/bin:$PATH"
+}
+
 has_zig() { [[ "$("$zig_prefix/bin/zig" version 2>/dev/null)" == "$zig_version".* ]]; }
 
 can_get_zig() { has_zig || find_conda >/dev/null; }
 
 # Installs Zig from conda-forge in zig_prefix, unless that folder has the required version.
 need_zig() {
-    local conda
-    if has_zig; then
-        return
-    fi
-    conda="$(find_conda)" || fail "Cannot install Zig: install micromamba, mamba or conda first"
-    log_step "Installing Zig $zig_version in $zig_prefix"
-    rm -rf "$zig_prefix"
-    run_quietly "$conda" create -q -y -p "$zig_prefix" --override-channels -c conda-forge \
-        "zig=$zig_version" </dev/null || fail "Cannot install Zig: see the output above"
+    has_zig || install_from_conda "Zig $zig_version" "$zig_prefix" "zig=$zig_version"
 }
 
 # Creates the environment of environment.yml, unless it is current, and selects its programs.
 use_conda_environment() {
     local conda answer
     if ! cmp -s packaging/environment.yml "$conda_prefix/environment.yml"; then
-        conda="$(find_conda)" || fail "Cannot find a C++20 compiler, Qt 6.4 or another dependency, and \
-cannot install them with apt. Install micromamba, which needs no root, and run this command again: \
-https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html
+        conda="$(find_conda)" || fail "Cannot find GCC $gcc_version, Qt 6.4 or another dependency, and \
+cannot install them with apt. $micromamba_advice
 To use the system's packages instead, see docs/guides/install.md#from-source."
         if [ -t 0 ]; then
             read -r -p "Install the dependencies from conda-forge (about 2.5 GB)? [y/N] " answer
@@ -302,6 +375,7 @@ provide_dependencies() {
         rm build/dev/CMakeCache.txt
     fi
     if apt_can_supply "$@"; then
+        need_toolchain
         need_packages "$@"
         return
     fi
@@ -434,9 +508,12 @@ debian_suite() (
 )
 
 # in_fresh_debian SUITE COMMAND [MMDEBSTRAP_OPTION ...]: runs the shell command in a copy of the sources
-# inside a temporary minimal Debian root. Only the compiler cache is kept between runs, in build/ccache-SUITE.
+# inside a temporary minimal Debian root, which also gets this host's micromamba. Only the compiler cache
+# is kept between runs, in build/ccache-SUITE.
 in_fresh_debian() {
     local work cache="$root/build/ccache-$1" status=0
+    local micromamba certificates=/etc/ssl/certs/ca-certificates.crt
+    micromamba="$(command -v micromamba)" || fail "Cannot create a Debian root. $micromamba_advice"
     need_packages mmdebstrap mount
     mkdir -p "$cache"
     work="$(mktemp -d)"
@@ -445,7 +522,9 @@ in_fresh_debian() {
     (
         unset DISPLAY WAYLAND_DISPLAY "${!SWIMSCOPE_@}" "${!CCACHE_@}" "${!XDG_@}"
         export FRESH_COMMAND="$2"
-        mmdebstrap --quiet --variant=apt --format=null "${@:3}" \
+        mmdebstrap --quiet --variant=apt --format=null --include=ca-certificates "${@:3}" \
+            --customize-hook="upload $certificates $certificates" \
+            --customize-hook="copy-in '$micromamba' /usr/bin" \
             --customize-hook='mkdir "$1/src" "$1/ccache"' \
             --customize-hook="tar-in '$work/sources.tar' /src" \
             --customize-hook="sync-in '$cache' /ccache" \

@@ -76,7 +76,7 @@ foreach(test diagnosis_test recording_test session_test)
 endforeach()
 # The store tests inspect and damage files with plain SQL.
 find_package(SQLite3 REQUIRED)
-target_link_libraries(recording_test PRIVATE SQLite::SQLite3)
+target_link_libraries(recording_test PRIVATE SQLite3::SQLite3)
 target_compile_definitions(recording_test PRIVATE
   SWIMSCOPE_INCIDENTS="${CMAKE_CURRENT_SOURCE_DIR}/incidents")
 
@@ -92,7 +92,7 @@ add_test(NAME cli.simulate_script COMMAND swimscope-node simulate
   --script ${CMAKE_SOURCE_DIR}/resources/demos/09-leave.demo)
 set_tests_properties(cli.simulate_script PROPERTIES LABELS "unit;cli" TIMEOUT 900)
 
-find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 
 # Runs a Python script that lists tests, and sets `result` to the lines that it prints.
 function(swimscope_list_python_tests result script)

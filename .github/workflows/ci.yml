@@ -24,8 +24,12 @@ jobs:
       CCACHE_DIR: /var/cache/ccache
       CCACHE_MAXSIZE: 1G
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates git
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates git
       - uses: actions/checkout@v4
+      # GCC, CMake and Python come from conda-forge, because those of Debian are too old.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - uses: actions/cache@v4
         with:
           path: ${{ env.CCACHE_DIR }}
@@ -45,8 +49,8 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: >-
-          brew install asio boost c-ares cli11 googletest ninja nlohmann-json openssl pkgconf protobuf qt
-          libyaml snappy spdlog sqlite tomlplusplus zstd
+          brew install asio boost c-ares cli11 cmake googletest ninja nlohmann-json openssl pkgconf
+          protobuf python qt libyaml snappy spdlog sqlite tomlplusplus zstd
       - run: cmake --preset dev -DBUILD_TESTING=ON
       - run: cmake --build --preset dev --target unit_tests
       - run: ctest --preset dev -L unit -E '^library[.]' -j 4

@@ -19,7 +19,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
       - uses: actions/checkout@v4
-      # Without these two tools, the tests with Consul, Nomad and the latest peers are skipped.
+      # Go builds the latest peers. The compiler, Consul and Nomad come from conda-forge.
       - uses: actions/setup-go@v5
         with:
           go-version: stable

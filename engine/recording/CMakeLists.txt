@@ -11,5 +11,5 @@ protobuf_generate(TARGET swimscope_recording_protobuf LANGUAGE cpp
 
 swimscope_add_layer(recording LINKS swimscope_events)
 target_compile_definitions(swimscope_recording PRIVATE SWIMSCOPE_VERSION="${PROJECT_VERSION}")
-target_link_libraries(swimscope_recording PRIVATE SQLite::SQLite3 PkgConfig::SWIMSCOPE_ZSTD
+target_link_libraries(swimscope_recording PRIVATE SQLite3::SQLite3 PkgConfig::SWIMSCOPE_ZSTD
   swimscope_recording_protobuf)

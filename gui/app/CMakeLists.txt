@@ -24,7 +24,7 @@ file(GLOB help CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/help/*.md)
 qt_add_resources(swimscope_gui_app swimscope_app_help
   PREFIX "/" BASE ${CMAKE_SOURCE_DIR}/resources FILES ${help})
 
-find_package(Python3 3.9 COMPONENTS Interpreter)
+find_package(Python3 3.15 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_custom_target(update_translations
     COMMAND Python3::Interpreter -B ${translations}/update.py

@@ -1,6 +1,6 @@
 # Generates the installed headers: the API headers and their transitive includes, with include paths
 # rewritten to swimscope/. Unchanged files are not rewritten, to avoid rebuilds.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(pending engine/library/cluster.h engine/library/channel.h engine/library/node.h)
 
 set(written swimscope/version.h)

@@ -26,7 +26,7 @@ def command_entries(commands_help):
     line."""
     lines = commands_help.strip().splitlines()
     return "".join(entry(bold(usage), description.strip())
-                   for usage, description in zip(lines[::2], lines[1::2]))
+                   for usage, description in zip(lines[::2], lines[1::2], strict=True))
 
 
 def man_page(program, version, extra_sections="", commands="", see_also=()):

@@ -102,6 +102,21 @@ target_link_options(swimscope-node-static PRIVATE
   $<IF:$<BOOL:${SWIMSCOPE_HAS_DEFAULT_PIE}>,-static-pie,-static> -pthread
   LINKER:--strip-all,--gc-sections,-z,relro,-z,now)
 
+# With -static-libstdc++, which the Debian packages use, GCC would link libc dynamically.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  target_link_libraries(swimscope-node-static PRIVATE -nostdlib++ stdc++ m)
+endif()
+
+# A libstdc++ that was built for glibc before 2.34, such as that of conda-forge, has weak references
+# to these functions. A static link would leave them null, and the first call would crash.
+set(weak __cxa_thread_atexit_impl __pthread_key_create pthread_cond_broadcast pthread_cond_destroy
+  pthread_cond_signal pthread_cond_wait pthread_create pthread_detach pthread_getspecific
+  pthread_join pthread_key_create pthread_key_delete pthread_mutex_lock pthread_mutex_unlock
+  pthread_once pthread_rwlock_rdlock pthread_rwlock_unlock pthread_rwlock_wrlock
+  pthread_setspecific sched_yield)
+list(TRANSFORM weak PREPEND LINKER:--undefined=)
+target_link_options(swimscope-node-static PRIVATE ${weak})
+
 # glibc emits a linker warning for every function that loads a shared library at run time. Replace
 # such a function in no_shared_libraries.cpp.
 file(STRINGS no_shared_libraries.cpp replaced REGEX "__wrap_")

@@ -22,7 +22,7 @@ PARTIAL_LAYERS = {
                       "serf/serf_address_lookup.cpp", "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
 }
 # Like the native build, this sets no floating-point option, which could change the traces.
-OPTIONS = ("-std=c++20", "-Os", "-s", "-mexec-model=reactor", "-Wl,-z,stack-size=1048576")
+OPTIONS = ("-std=c++23", "-Os", "-s", "-mexec-model=reactor", "-Wl,-z,stack-size=1048576")
 
 
 def write_unity_source(layer):

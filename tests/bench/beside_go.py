@@ -196,7 +196,7 @@ def user_message_cpu(program, text, protocol, size, recipients, batch, batches):
             run_commands(*((node, f"receive {size} {batch}") for node in receivers),
                          (sender, f"{protocol} {size} {batch}"))
         settle(sender)
-        times = [1e6 * (node.cpu() - cpu) / batch / batches for node, cpu in zip(nodes, before)]
+        times = [1e6 * (node.cpu() - cpu) / batch / batches for node, cpu in zip(nodes, before, strict=True)]
     return times[0], statistics.mean(times[1:])
 
 
@@ -235,7 +235,7 @@ BENCHMARKS = [
 
 def print_medians(title, unit, rounds):
     print([[format_figure(value, unit) for value in values] for values in rounds], file=sys.stderr)
-    print_row(title, *(format_figure(statistics.median(column), unit) for column in zip(*rounds)))
+    print_row(title, *(format_figure(statistics.median(column), unit) for column in zip(*rounds, strict=True)))
 
 
 def print_membership_table(programs, version):
@@ -250,7 +250,7 @@ def print_membership_table(programs, version):
 def summarize_times(rounds):
     """Logs the rounds, and returns the median of each column as numbers and as text."""
     print([[round(value, 1) for value in values] for values in rounds], file=sys.stderr)
-    medians = [statistics.median(column) for column in zip(*rounds)]
+    medians = [statistics.median(column) for column in zip(*rounds, strict=True)]
     return medians, [format_figure(value, " µs") for value in medians]
 
 

@@ -44,7 +44,7 @@ endforeach()
 
 if(SWIMSCOPE_FUZZ)
   if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    message(FATAL_ERROR "SWIMSCOPE_FUZZ needs clang (CMAKE_CXX_COMPILER=clang++)")
+    message(FATAL_ERROR "SWIMSCOPE_FUZZ needs clang (CMAKE_CXX_COMPILER=clang++-22)")
   endif()
   foreach(target ${fuzz_targets})
     add_executable(${target}_fuzz ${target}_fuzz.cpp)

@@ -43,7 +43,6 @@ foreach(folder models bridge widgets pages lab app)
   set(program gui_${folder}_test)
   add_executable(${program} ${sources} support/test_program.cpp)
   target_link_libraries(${program} PRIVATE ${library} Qt6::Test)
-  set_target_properties(${program} PROPERTIES AUTOMOC_EXECUTABLE ${moc_wrapper})
   swimscope_use_one_unit(${program} gui_${folder})
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources")

@@ -459,7 +459,7 @@ def main(build, *names):
     names = names or [name.removeprefix("test_") for name in dir(Incidents)
                       if name.startswith("test_")]
     with concurrent.futures.ThreadPoolExecutor(PARALLEL_RECORDINGS) as pool:
-        failed = [name for name, ok in zip(names, pool.map(record, names)) if not ok]
+        failed = [name for name, ok in zip(names, pool.map(record, names), strict=True) if not ok]
     if failed:
         sys.exit("Cannot record: " + " ".join(failed))
 

@@ -168,11 +168,11 @@ class LaptopTest(Case):
         self.wait_state(second, "joined", since=0)
         since = [laptop.mark(), second.mark()]
         self.isolate(agents, home)
-        for one, mark in zip((laptop, second), since):
+        for one, mark in zip((laptop, second), since, strict=True):
             self.wait_state(one, "alone", mark)
         since = [laptop.mark(), second.mark()]
         self.heal(agents)
-        for one, mark in zip((laptop, second), since):
+        for one, mark in zip((laptop, second), since, strict=True):
             self.wait_state(one, "joined", mark)
         wait_converged(agents, {"a", "b", "c", "laptop", "second"})
 

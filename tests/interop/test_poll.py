@@ -83,7 +83,7 @@ class PollTest(Case):
         self.assertTrue(pollers[1].events("ping"))
         self.assertTrue(CliRun("connectivity", agents[2].address).of("link"))
         self.assertEqual([self.members(agent) for agent in agents], before)
-        for agent, mark in zip(agents, marks):
+        for agent, mark in zip(agents, marks, strict=True):
             # Check only membership events. A slow probe between the agents is harmless.
             self.assertEqual(agent.seen(lambda line: "EventMember" in line, mark), [], agent.title)
         self.record(f"{sum(responses.values())} member lists fetched, no membership change")

@@ -70,7 +70,7 @@ class RecordingTest(DiagnosisCase):
         (live_lines, live_times), (lines, times) = split(live), split(replayed)
         self.assertTrue(live_lines, event)
         self.assertEqual(lines, live_lines)
-        for time, live_time in zip(times, live_times):
+        for time, live_time in zip(times, live_times, strict=True):
             self.assertAlmostEqual(time, live_time, delta=1)
 
     def wait_cause(self, poller, cause, node):

@@ -46,7 +46,7 @@ class AttachTest(IncidentCase):
         self.assertEqual(self.service.wait_exit(), 0)
         self.assertFalse(os.path.exists(self.socket))
         self.start_service()
-        for session, mark in zip(sessions, marks):
+        for session, mark in zip(sessions, marks, strict=True):
             session.wait_event("connection", since=mark, state="reconnecting")
             session.wait_event("connection", since=mark, state="observing")
         self.peers[1].rpc("leave")

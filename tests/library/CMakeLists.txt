@@ -36,7 +36,7 @@ file(READ ${guide} text)
 string(REGEX MATCHALL "(base|wire|io|swim|net)::[A-Za-z]+" names "${text}")
 list(TRANSFORM names PREPEND "using swimscope::")
 file(CONFIGURE OUTPUT names.cpp CONTENT "#include <swimscope/node.h>\n${names};\n")
-add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+add_step(names installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/names.cpp)
 # Compiles the README's example as the body of main().
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md)
@@ -44,14 +44,14 @@ file(READ ${PROJECT_SOURCE_DIR}/README.md text)
 string(REGEX REPLACE ".*```cpp\n([^`]*)```.*" "\\1" body "${text}")
 file(CONFIGURE OUTPUT readme.cpp
   CONTENT "#include <csignal>\n#include <iostream>\n#include <swimscope/cluster.h>\nint main() {\n@body@}\n")
-add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
 # Compiles the guide's program for a channel in the same way.
 file(READ ${guide} text)
 string(REGEX REPLACE ".*`alice 42`:\n\n```cpp\n([^`]*)```.*" "\\1" body "${text}")
 file(CONFIGURE OUTPUT guide.cpp CONTENT "#include <iostream>\n#include <map>\n#include <sstream>
 #include <thread>\n#include <swimscope/channel.h>\nint main() {\n@body@}\n")
-add_step(guide installed_library "" ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+add_step(guide installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/guide.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject

@@ -148,6 +148,6 @@ def _blank(text, comments, strings):
     # Keep include paths, although they match the string literal pattern.
     lines = []
     blanked = TOKEN.sub(replace, DIGIT_SEPARATOR.sub("_", text))
-    for before, after in zip(text.split("\n"), blanked.split("\n")):
+    for before, after in zip(text.split("\n"), blanked.split("\n"), strict=True):
         lines.append(before if INCLUDE.match(before) and after.lstrip().startswith("#") else after)
     return "\n".join(lines)

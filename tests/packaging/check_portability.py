@@ -11,6 +11,7 @@ import sys
 import sysconfig
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from itertools import pairwise
 from pathlib import Path
 
 # The floating-point std::to_chars() of libc++ needs macOS 13.3.
@@ -46,7 +47,7 @@ def make_compiler(prefix, target, clang_target, headers):
 def select_options(command):
     """Returns the options that affect the syntax."""
     words = shlex.split(command)
-    return [word for previous, word in zip(words, words[1:])
+    return [word for previous, word in pairwise(words)
             if word.startswith(("-D", "-I", "-isystem", "-std", "-fPIC")) or previous == "-isystem"]
 
 

@@ -23,7 +23,9 @@ STUBS = {
     "apt-cache": "echo 'Candidate: 6.4.2'",
     "apt-get": 'if [ "$1" = download ]; then touch package.deb; fi',
     "micromamba": "exit 1",
-    "cmake": "",
+    "c++": "echo 16",
+    "cmake": '[ "$1" != --version ] || echo "cmake version 4.10.1"',
+    "python3": "echo Python 3.15.0",
     "ninja": "",
     "ctest": "",
 }
@@ -38,7 +40,7 @@ class ScriptCase(unittest.TestCase):
         self.clone = self.folder / "my clone"
         for name in ("packaging", "tests/engine/swim", "tests/engine/wire", "gui/pages"):
             (self.clone / name).mkdir(parents=True)
-        for name in ("run", "test", "lib.sh"):
+        for name in ("run", "test", "lib.sh", "conda-gcc"):
             shutil.copy(ROOT / "packaging" / name, self.clone / "packaging")
         self.environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", "DISPLAY": ":0",
                             "FOLDER": str(self.folder)}
@@ -96,13 +98,13 @@ class BuildTreeTest(ScriptCase):
     def test_both_scripts_use_one_tree_and_keep_its_warning_setting(self):
         self.run_script("run")
         self.run_script("test")
-        self.assertEqual(self.calls("cmake"),
+        self.assertEqual(self.calls("cmake --preset"),
                          ["cmake --preset dev", "cmake --preset dev -DBUILD_TESTING=ON"])
         self.assertEqual(self.calls("ninja"), self.calls("ninja -C build/dev "))
 
     def test_layers_select_their_programs_and_tests(self):
         self.run_script("test", "swim", "gui_pages", "-DSWIMSCOPE_NO_UNITY=swim", "-R", "Probe")
-        self.assertRegex(self.calls("cmake")[0], " -DSWIMSCOPE_NO_UNITY=swim$")
+        self.assertRegex(self.calls("cmake --preset")[0], " -DSWIMSCOPE_NO_UNITY=swim$")
         self.assertRegex(self.calls("ninja")[0], r"-j \d+ swim_test gui_pages_test$")
         self.assertIn(" -R Probe -L ^(swim|gui_pages)$", self.calls("ctest")[0])
 
@@ -119,7 +121,7 @@ class BuildTreeTest(ScriptCase):
         started.read_text()
         second = self.start("run")
         self.read_until(second, "Waiting for another build")
-        self.assertEqual(len(self.calls("cmake")), 1)
+        self.assertEqual(len(self.calls("cmake --preset")), 1)
         release.write_text("")
         self.assertEqual([first.wait(TIMEOUT), second.wait(TIMEOUT)], [0, 0])
 
@@ -181,6 +183,30 @@ class DependencyTest(ScriptCase):
         self.assertIn("cmake is not installed", output)
         self.assertNotIn("not found", output)
         self.assertEqual(len(self.calls("micromamba env create")), 1)
+
+    def test_an_old_tool_is_replaced_once_and_the_libraries_stay_those_of_apt(self):
+        self.stub("micromamba", 'mkdir -p "$5/bin"; cp "$FOLDER/new/cmake" "$5/bin"')
+        self.stub("cmake", 'echo "new cmake" >>"$FOLDER/calls"', self.folder / "new")
+        for name, version in (("c++", "12"), ("cmake", "cmake version 3.31.6"),
+                              ("python3", "Python 3.9.2")):
+            with self.subTest(name):
+                (self.folder / "calls").write_text("", "utf-8")
+                self.stub(name, f"echo {version}")
+                self.assertIn("expected at least GCC 16", self.run_script("run"))
+                self.run_script("test")
+                self.assertEqual([call.split(" conda-forge ")[1] for call in self.calls("micromamba")],
+                                 [f"gxx_impl_linux-{os.uname().machine.removeprefix('x86_')}=16",
+                                  "cmake=4.4 python=3.15"])
+                self.assertEqual(len(self.calls("new cmake")), 2)
+            self.stub(name, STUBS[name])
+            shutil.rmtree(self.clone / "build/toolchain")
+
+    def test_an_interrupted_installation_of_the_toolchain_is_repeated(self):
+        self.stub("c++", "echo 12")
+        self.stub("micromamba", 'mkdir -p "$5/bin"; [ "${5##*/}" = gcc ]')
+        for _ in range(2):
+            self.assertIn("Cannot install CMake", self.run_script("run", status=1))
+        self.assertEqual(self.calls("ninja"), [])
 
     def test_services_are_unpacked_once_and_never_installed(self):
         self.stub("dpkg-query", "exit 1")
@@ -253,7 +279,7 @@ class OutputTest(ScriptCase):
         library.write_text(library.read_text("utf-8") + "progress_interval=1\n", "utf-8")
         release = self.folder / "release"
         os.mkfifo(release)
-        self.stub("cmake", 'cat "$FOLDER/release"')
+        self.stub("cmake", STUBS["cmake"] + '\n[ "$1" = --version ] || cat "$FOLDER/release"')
         self.stub("ninja", 'echo "[3/9 1.0s] Building"; cat "$FOLDER/release"')
         process = self.start("test", "swim")
         for progress in ("Still running after", "3 of 9 steps after"):

@@ -120,7 +120,7 @@ class StrictCluster:
         self.stranger_host = network.address()
         self._names = [variant.name_format.format(index=index + 1, host=host)
                        for index, host in enumerate(self._hosts)]
-        self.nodes = [self._start(name, host) for name, host in zip(self._names, self._hosts)]
+        self.nodes = [self._start(name, host) for name, host in zip(self._names, self._hosts, strict=True)]
         self.seed = self.nodes[0]
 
         # Each pair exchanges its state, because some variants do not gossip.
@@ -175,7 +175,7 @@ class StrictCluster:
 
     def measure(self, start):
         effects = Effects([], [], collections.Counter(), collections.Counter(), [])
-        for node, (since, first) in zip(self.nodes, start):
+        for node, (since, first) in zip(self.nodes, start, strict=True):
             last = node.last_tick()
             effects.writes.append(range(first["writes"], last["writes"]))
             effects.packets.append(range(first["packets"], last["packets"]))

@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(key_value LANGUAGES CXX)
 
 find_package(Swimscope 0.8 REQUIRED)
