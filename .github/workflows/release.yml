@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v4
       - name: Check that the tag matches the version
         run: grep -F "project(Swimscope VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      # The course needs Zig from conda-forge.
+      # The compilers come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
