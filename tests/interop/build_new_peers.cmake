@@ -1,7 +1,7 @@
 # Usage, in the folder of go.mod: cmake -DPEERS=FILE=PACKAGE,FILE=PACKAGE -P build_new_peers.cmake
 # Builds the programs with the first Go toolchain that is recent enough. On failure it writes the
 # reason to FILE.reason, and the tests of these peers are skipped.
-set(oldest 1.25)
+set(oldest 1.27)
 
 function(find_go result)
   string(REPLACE ":" ";" folders "$ENV{PATH}")
