@@ -12,7 +12,7 @@ bool isServicePort(std::string_view text) {
 }
 
 bool isAddressTag(std::string_view key, std::string_view value) {
-    if (key.find("addr") != std::string_view::npos || value.find("://") != std::string_view::npos) {
+    if (key.contains("addr") || value.contains("://")) {
         return true;
     }
     const base::HostPort parts = base::splitHostPort(value);

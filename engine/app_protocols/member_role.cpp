@@ -9,7 +9,7 @@ bool isSwimscope(base::BytesView meta) {
     if (base::asText(meta).starts_with(kSwimscopeJsonPrefix)) {
         return true;
     }
-    if (base::asText(meta).find(kSwimscopeTag) == std::string_view::npos) {
+    if (!base::asText(meta).contains(kSwimscopeTag)) {
         return false;
     }
     const Tags tags = readDisplayTags(meta);

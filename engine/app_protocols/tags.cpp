@@ -63,7 +63,7 @@ Tags decodeTagMap(base::BytesView meta) {
 base::Result<base::Bytes> encodeTagText(const Tags& tags) {
     std::string text;
     for (const auto& [key, value] : tags) {
-        if (key.empty() || hasWhitespace(key) || key.find('=') != std::string::npos) {
+        if (key.empty() || hasWhitespace(key) || key.contains('=')) {
             return base::Error{base::phrase(
                 "Invalid tag name \"{0}\": must not be empty or contain whitespace or \"=\"", key)};
         }

@@ -95,7 +95,7 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
         }
     }
     const HostPort parts = splitHostPort(host);
-    if (text.find("://") != std::string_view::npos) {
+    if (text.contains("://")) {
         return Error{base::phrase("URLs are not supported (remove the scheme)")};
     }
     if (parts.port) {
@@ -132,7 +132,7 @@ Result<Seed> parseSeed(std::string_view text, std::uint16_t defaultPort) {
     if (auto reason = unknownInterfaceError(host)) {
         return Error{*std::move(reason)};
     }
-    if (host.find(':') != std::string_view::npos) {
+    if (host.contains(':')) {
         return Error{base::phrase("malformed IPv6 address")};
     }
     return seed;

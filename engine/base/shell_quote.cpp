@@ -12,7 +12,7 @@ std::string shellQuote(std::string_view argument) {
     }
     const bool printable = isPrintableUtf8(asBytes(argument)) &&
                            argument.find_first_of("\t\r\n") == std::string_view::npos &&
-                           argument.find("\\x") == std::string_view::npos;
+                           !argument.contains("\\x");
     std::string text = printable ? "'" : "$'";
     for (const char c : argument) {
         const bool isPrintableAscii = c >= ' ' && c <= '~';

@@ -1,6 +1,7 @@
 #include "engine/capture/field_locator.h"
 
 #include <map>
+#include <ranges>
 
 #include "engine/wire/msgpack_reader.h"
 
@@ -102,11 +103,11 @@ void locateChildren(Field& parent, base::BytesView bytes, std::size_t offset,
     }
     Items items = listItems(bytes, offset);
     // The last of several equal keys counts. Each item is used once, which bounds the work.
-    for (auto child = parent.children.rbegin(); child != parent.children.rend(); ++child) {
-        const auto item = items.extract(child->name.english());
-        if (item && !child->bytes) {
-            child->range = item.mapped().range;
-            locateChildren(*child, bytes, item.mapped().valueOffset, listItems);
+    for (auto& child : std::views::reverse(parent.children)) {
+        const auto item = items.extract(child.name.english());
+        if (item && !child.bytes) {
+            child.range = item.mapped().range;
+            locateChildren(child, bytes, item.mapped().valueOffset, listItems);
         }
     }
 }

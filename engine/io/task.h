@@ -43,9 +43,6 @@ struct TaskResult<void> {
 /// 3. A view of an input and a pointer into a shared container are invalid after `co_await`.
 /// 4. A task may cancel any task except itself and its callers. DeferredCall lifts that limit.
 /// 5. A lambda is never a coroutine, because its captures are not part of the coroutine's frame.
-///
-/// GCC 12 miscompiles `co_await` in conditions, and braced initializers and lambdas in its operand.
-/// Use it only as a statement or on the right side of `=`, and give such arguments a name.
 template <typename T = void>
 class [[nodiscard]] Task {
 public:
@@ -53,9 +50,8 @@ public:
     using Handle = std::coroutine_handle<promise_type>;
 
     struct FinalAwaiter : std::suspend_always {
-        // The continuation destroys the frame. Clang before 17 may store the variables of an
-        // inlined await_suspend() in that frame.
-        [[gnu::noinline]] void await_suspend(Handle handle) const noexcept {
+        // The continuation destroys the frame, so it is moved out of the frame first.
+        void await_suspend(Handle handle) const noexcept {
             const std::function<void()> continuation = std::move(handle.promise().continuation);
             if (continuation) {
                 continuation();

@@ -168,7 +168,7 @@ struct Cluster::Impl {
 };
 
 std::string Member::address() const {
-    const bool isV6 = ip.find(':') != std::string::npos;
+    const bool isV6 = ip.contains(':');
     return (isV6 ? "[" + ip + "]" : ip) + ":" + std::to_string(port);
 }
 

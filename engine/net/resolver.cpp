@@ -46,7 +46,7 @@ void Resolver::resolve(const std::string& host, std::uint16_t port, ResultCallba
         addLookup([done](const DnsAnswer&) {
             done({}, base::phrase("the host name must be 1 to 253 characters long"));
         }).finish({});
-    } else if (host.find('.') != std::string::npos && isUsableResolvConf(m_direct.resolvConf)) {
+    } else if (host.contains('.') && isUsableResolvConf(m_direct.resolvConf)) {
         queryDirectServer(host, port, std::move(done));
     } else {
         searchHost(host, port, std::move(done));

@@ -173,7 +173,7 @@ void rejectSharedLogFile(const CLI::App& app, const std::string& logFile) {
         return;
     }
     for (const CLI::Option* option : app.get_options()) {
-        const bool namesFile = option->get_type_name().find("FILE") != std::string::npos;
+        const bool namesFile = option->get_type_name().contains("FILE");
         if (!namesFile || option->check_lname("log-file")) {
             continue;
         }

@@ -78,7 +78,7 @@ std::uint32_t interfaceIndex(const std::string& nameOrIndex) {
 }  // namespace
 
 std::optional<RawAddress> parseAddress(const std::string& text) {
-    if (text.find('\0') != std::string::npos) {
+    if (text.contains('\0')) {
         return std::nullopt;
     }
     if (in_addr v4{}; ::inet_pton(AF_INET, text.c_str(), &v4) == 1) {

@@ -44,7 +44,7 @@ bool isLoopbackSeed(std::string_view seed) {
     }
     const auto ip = base::IpAddress::parse(seed);
     return ip ? ip->isLoopback() || ip->isUnspecified()
-              : seed.empty() || seed.find("localhost") != std::string_view::npos;
+              : seed.empty() || seed.contains("localhost");
 }
 
 std::set<std::string> selectIdentifyingSeeds(const std::vector<std::string>& seeds) {

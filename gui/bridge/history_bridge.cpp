@@ -89,8 +89,7 @@ void HistoryBridge::open(const std::string& location) {
     if (m_progressTimer.isActive()) {
         cancel();
     }
-    // NOLINTNEXTLINE(modernize-make-shared): Clang 14 cannot use it for an immovable aggregate.
-    std::shared_ptr<Source> source(new Source{location, m_progress});
+    auto source = std::make_shared<Source>(location, m_progress);
     // The worker closes the previous database, because closing blocks on I/O.
     m_worker.start([previous = std::exchange(m_source, std::move(source))] {});
     m_infoRequest = m_summaryRequest = m_replayRequest = m_stepRequest = {};

@@ -343,16 +343,6 @@ def no_clocks_below_session(tree):
             yield Violation(source.path, line, f"clock read '{match[0].strip()}' below session")
 
 
-def no_range_views(tree):
-    """Clang 14 cannot compile the views of libstdc++ 12, or the algorithms that return one."""
-    pattern = re.compile(r"\bviews::|\branges::(?:subrange|unique|(?:stable_)?partition|"
-                         r"remove(?:_if)?|rotate|equal_range|search|find_end)\b")
-    for source in tree.engine() + tree.gui() + tree.tests():
-        if source.is_cpp:
-            for line, match in source.matches(pattern, source.code):
-                yield Violation(source.path, line, f"'{match[0]}' does not build with Clang 14")
-
-
 def one_wall_time_type(tree):
     """The period of system_clock depends on the standard library, so the clock is only read."""
     for source in tree.engine() + tree.gui() + tree.tests():
@@ -627,7 +617,7 @@ def _declared(code, pattern):
 
 
 def _walked_names(source):
-    """Yields (line, name) for each container that a range-for or an iterator traverses."""
+    """Yields (line, name) for each container that a range-for, an iterator or a view traverses."""
     range_for = re.compile(r"\bfor\s*\((?:[^;(){}]|\([^()]*\)|\{[^{}]*\})*?"
                            r"[^:]:(?!:)\s*([^;{}\n]+)\)")
     for line, match in source.matches(range_for, source.code):
@@ -636,14 +626,17 @@ def _walked_names(source):
             yield line, name[1]
     iterator = re.compile(r"\b(\w+)\s*(?:\(\s*\))?\s*(?:\.|->)\s*c?begin\s*\(\s*\)"
                           r"|\b(?:std|std::ranges)::c?begin\s*\(\s*(?:\w+(?:\.|->))*(\w+)\s*\)")
-    for line, match in source.matches(iterator, source.code):
-        yield line, match[1] or match[2]
+    view = re.compile(r"\b(\w+)\s*(?:\(\s*\))?\s*\|\s*std::(?:views|ranges)::"
+                      r"|\bviews::\w+\s*\(\s*(?:\w+(?:\.|->))*(\w+)")
+    for pattern in (iterator, view):
+        for line, match in source.matches(pattern, source.code):
+            yield line, match[1] or match[2]
 
 
 RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the_feed,
          no_causes_in_tracker, collectors_only_add,
          full_include_paths, libraries, system_headers_in_platform,
-         qt_free_engine, no_threads_below_session, no_range_views, one_wall_time_type,
+         qt_free_engine, no_threads_below_session, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
          no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,

@@ -190,15 +190,11 @@ class DeterminismRules(RuleTest):
         self.assertPasses(rules.one_wall_time_type, "engine/session/a.cpp",
                           "base::WallTime now = std::chrono::system_clock::now();")
 
-    def test_range_views_are_rejected(self):
-        for text in ["rows | std::views::take(3);", "std::ranges::stable_partition(rows, f);"]:
-            self.assertViolates(rules.no_range_views, "gui/app/a.cpp", text)
-        self.assertPasses(rules.no_range_views, "gui/app/a.cpp", "std::ranges::sort(rows);")
-
     def test_unordered_iteration_is_rejected(self):
         declared = "std::unordered_map<std::string, std::vector<int>> m_rows;\n"
         for walk in ["for (const auto& [name, row] : m_rows) {}", "auto it = m_rows.begin();",
-                     "for (auto& row : this->m_rows) {}", "std::ranges::begin(m_rows);"]:
+                     "for (auto& row : this->m_rows) {}", "std::ranges::begin(m_rows);",
+                     "auto names = m_rows | std::views::keys;", "std::views::take(this->m_rows, 3);"]:
             self.assertViolates(rules.ordered_iteration, "engine/swim/a.cpp", declared + walk)
 
     def test_iteration_is_detected_through_header_and_alias(self):

@@ -5,7 +5,7 @@
 namespace swimscope::app_protocols {
 
 bool hasNotationFragments(const PayloadSource& source) {
-    const bool hasCall = source.text.find("(\"") != std::string::npos;
+    const bool hasCall = source.text.contains("(\"");
     const bool hasContainer = source.text.find_first_of("{[") != std::string::npos;
     const bool wasDecoded = !source.sample.empty();
     return hasCall || (wasDecoded && hasContainer);

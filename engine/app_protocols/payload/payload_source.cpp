@@ -324,7 +324,7 @@ void addFieldReadings(base::BytesView bytes, const PayloadSource& source, std::s
     json::Value message{json::Type::Object, {}, {original}};
     const base::Bytes fieldBytes =
         encodeTree(findPayloadCodec(Syntax::Protobuf), message, {}, PayloadForm::Typed).bytes;
-    const bool isIndented = source.text.find('\n') != std::string::npos;
+    const bool isIndented = source.text.contains('\n');
     for (const json::Value& reading : listProtobufFieldReadings(fieldBytes)) {
         *field = reading;
         PayloadSource other = source;

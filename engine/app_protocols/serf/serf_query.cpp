@@ -47,7 +47,7 @@ bool matchesExpression(std::string_view expression, std::string_view value) {
     if (fromStart) {
         return value.starts_with(expression);
     }
-    return toEnd ? value.ends_with(expression) : value.find(expression) != std::string_view::npos;
+    return toEnd ? value.ends_with(expression) : value.contains(expression);
 }
 
 bool matchesTagFilter(base::BytesView filter, const Tags& tags) {

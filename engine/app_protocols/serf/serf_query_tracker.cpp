@@ -15,7 +15,7 @@ namespace {
 std::string makeExactExpression(std::string_view text) {
     std::string expression = "^";
     for (const char letter : text) {
-        if (std::string_view("\\.+*?()|[]{}^$").find(letter) != std::string_view::npos) {
+        if (std::string_view("\\.+*?()|[]{}^$").contains(letter)) {
             expression += '\\';
         }
         expression += letter;

@@ -90,7 +90,7 @@ bool provesGossip(const Part& part) {
     constexpr std::string_view kFieldNames[] = {"SeqNo", "Incarnation", "UserStateLen",
                                                 "UserMsgLen"};
     return std::ranges::any_of(kFieldNames, [&part](std::string_view name) {
-        return base::asText(part.bytes).find(name) != std::string_view::npos;
+        return base::asText(part.bytes).contains(name);
     });
 }
 

@@ -575,7 +575,7 @@ Completion completeConsoleLine(std::string_view text, const std::vector<std::str
         tokens.push_back({{}, text.size(), text.size()});
     }
     const ConsoleToken& last = tokens.back();
-    const bool inQuotes = text.substr(last.begin).find('"') != std::string_view::npos;
+    const bool inQuotes = text.substr(last.begin).contains('"');
     std::vector<std::string> candidates;
     if (tokens.size() == 1) {
         for (const CommandSpec& entry : commandSpecs()) {

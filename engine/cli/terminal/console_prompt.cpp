@@ -54,7 +54,7 @@ ScreenCell locateCharacter(std::wstring_view text, std::size_t index, std::size_
 
 /// A peer's control characters could split a command or hide a part of it.
 bool isUnsafeToInsert(const std::string& name) {
-    return base::printable(name) != name || name.find('\t') != std::string::npos;
+    return base::printable(name) != name || name.contains('\t');
 }
 
 std::wstring findCommonPrefix(const std::vector<std::string>& words) {

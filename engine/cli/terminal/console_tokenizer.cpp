@@ -33,7 +33,7 @@ std::pair<std::vector<ConsoleToken>, bool> scanTokens(std::string_view line) {
     std::size_t at = 0;
     while ((at = line.find_first_not_of(kWhitespace, at)) != std::string_view::npos) {
         ConsoleToken word{{}, at, at};
-        while (at < line.size() && kWhitespace.find(line[at]) == std::string_view::npos) {
+        while (at < line.size() && !kWhitespace.contains(line[at])) {
             if (line[at] != '"') {
                 word.text += line[at++];
                 continue;
@@ -57,7 +57,7 @@ base::Result<std::vector<ConsoleToken>> tokenize(std::string_view line) {
 
 bool needsQuotes(const std::string& word) {
     return word.empty() || word.find_first_of(kWhitespace) != std::string::npos ||
-           word.find('"') != std::string::npos;
+           word.contains('"');
 }
 
 std::string quoteToken(const std::string& word) {

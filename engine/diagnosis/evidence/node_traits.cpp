@@ -98,7 +98,7 @@ Phrase formatNodeGroup(const std::vector<std::string>& names,
     }
     // A tag wins a tie with a subnet, because a person has chosen the tag.
     const auto& [name, best] = *std::ranges::min_element(fits, {}, [&](const auto& entry) {
-        return std::pair(countExceptions(entry.second), entry.first.find('=') == std::string::npos);
+        return std::pair(countExceptions(entry.second), !entry.first.contains('='));
     });
     if (names.size() < kMaxNamesInTitle) {
         return phrase("{0} (all of {1})", formatList(names), name);

@@ -150,8 +150,7 @@ bool addPairRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
 
 bool isRingValue(const DskitPair& pair) {
     const bool hasRingCodec = pair.codec.ends_with("ringDesc") || pair.codec.ends_with("RingDesc");
-    const bool hasRingKey =
-        pair.key.ends_with("ring") || pair.key.find("partition") != std::string::npos;
+    const bool hasRingKey = pair.key.ends_with("ring") || pair.key.contains("partition");
     return hasRingCodec || hasRingKey;
 }
 

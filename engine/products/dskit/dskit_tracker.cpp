@@ -162,9 +162,8 @@ std::span<const PartitionRing> DskitTracker::partitionRings() const {
 
 bool DskitTracker::hasPartitionRing() const {
     return !partitionRings().empty() ||
-           std::ranges::any_of(m_undecodedRings, [](const auto& entry) {
-               return entry.first.find("partition") != std::string::npos;
-           });
+           std::ranges::any_of(m_undecodedRings,
+                               [](const auto& entry) { return entry.first.contains("partition"); });
 }
 
 InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,

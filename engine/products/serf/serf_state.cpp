@@ -85,7 +85,6 @@ StateTable describeSerfClocks(const StateCopies& copies) {
         StateRow row{node, {{node}}, {node}};
         for (const std::string_view name : kSerfClocks) {
             const std::uint64_t clock = readSerfClock(*view->state, name);
-            // GCC 12 falsely reports uninitialized data if a temporary cell is moved into the row.
             StateCell& cell = row.cells.emplace_back();
             cell.value = clock;
             // The other clocks differ in a healthy cluster. After a leave, each push/pull advances

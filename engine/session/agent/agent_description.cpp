@@ -494,7 +494,7 @@ std::vector<std::string> AgentDescription::addPort(
         if (!port || !lacksPort) {
             continue;
         }
-        if (seed->host.find(':') != std::string::npos && !address.ends_with(']')) {
+        if (seed->host.contains(':') && !address.ends_with(']')) {
             address.insert(address.rfind(seed->host), 1, '[').push_back(']');
         }
         address.append(":").append(std::to_string(*port));

@@ -136,7 +136,7 @@ private:
         return !m_isStopped;
     }
 
-    bool hasError(std::string_view text) const { return m_errors.find(text) != std::string::npos; }
+    bool hasError(std::string_view text) const { return m_errors.contains(text); }
 
     void readErrors(std::chrono::milliseconds timeout) {
         if (!m_child.errors || !platform::waitReadable({m_child.errors->get()}, timeout)) {
@@ -160,7 +160,7 @@ private:
             if (*total > m_droppedCount) {
                 m_sink.handleDropped(*total - std::exchange(m_droppedCount, *total));
             }
-        } else if (line.find("listening on ") != std::string::npos) {
+        } else if (line.contains("listening on ")) {
             m_hasStarted = true;
             m_errors.clear();
             m_sink.handleStart();

@@ -224,7 +224,7 @@ void Launcher::handleLine(const std::string& line) {
     if (const std::size_t at = line.find(kMissingMarker);
         at != std::string::npos && m_step == Step::Shell) {
         handleMissingProgram(line.substr(at + kMissingMarker.size(), kErrorTailBytes));
-    } else if (line.find(kTerminalMarker) != std::string::npos) {
+    } else if (line.contains(kTerminalMarker)) {
         fail({base::phrase("The command allocates a terminal. Remove its -t option.")});
     } else if (line.ends_with(kMemoryMarker) && m_step == Step::Shell) {
         fail({base::phrase("The container has less than 64 MB of free memory."),

@@ -54,7 +54,7 @@ std::string OutputReader::takeAsLine() {
     constexpr std::string_view kWhitespace = " \n\r\t";
     std::string line;
     for (const char c : take()) {
-        const bool isSpace = kWhitespace.find(c) != std::string_view::npos;
+        const bool isSpace = kWhitespace.contains(c);
         if (!isSpace || (!line.empty() && line.back() != ' ')) {
             line += isSpace ? ' ' : c;
         }

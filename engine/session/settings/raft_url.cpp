@@ -11,7 +11,7 @@ namespace {
 
 bool isPlainUrlCharacter(char character) {
     const bool isVisible = character > ' ' && character <= '~';
-    return isVisible && std::string_view("@?#").find(character) == std::string_view::npos;
+    return isVisible && !std::string_view("@?#").contains(character);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <ranges>
 #include <span>
 #include <utility>
 #include <vector>
@@ -59,10 +60,10 @@ public:
     /// Visits the slots in transmit order.
     template <typename Visit>
     void forEach(Visit visit) const {
-        for (auto bin = m_bins.rbegin(); bin != m_bins.rend(); ++bin) {
-            for (auto item = bin->items.rbegin(); item != bin->items.rend(); ++item) {
-                if (item->slot != kTombstone) {
-                    visit(item->slot);
+        for (const auto& bin : std::views::reverse(m_bins)) {
+            for (const auto& item : std::views::reverse(bin.items)) {
+                if (item.slot != kTombstone) {
+                    visit(item.slot);
                 }
             }
         }

@@ -112,8 +112,7 @@ void JoinSequence::lookupFinished(std::span<const base::Endpoint> addresses,
 base::Phrase JoinSequence::describeFailure(const Failure& failure) {
     const base::LocalizedText& reason = failure.reason.text;
     // Most reasons already contain the seed address, so avoid repeating it.
-    const bool includesSeed =
-        failure.seed.empty() || reason.text().find(failure.seed) != std::string::npos;
+    const bool includesSeed = failure.seed.empty() || reason.text().contains(failure.seed);
     return includesSeed ? reason.phrase() : base::phrase("{0}: {1}", failure.seed, reason);
 }
 

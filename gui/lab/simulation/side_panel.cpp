@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QTreeWidget>
 #include <algorithm>
+#include <ranges>
 
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/player_driver.h"
@@ -209,8 +210,7 @@ void SidePanel::showDecisions(lab::HostId host) {
         delete m_decisions->item(m_decisions->count() - 1);
     }
     int row = 0;
-    for (auto newest = decisions.rbegin(); newest != decisions.rend(); ++newest) {
-        const lab::Decision& decision = *newest;
+    for (const lab::Decision& decision : std::views::reverse(decisions)) {
         QListWidgetItem* item = m_decisions->item(row++);
         if (!item) {
             item = new QListWidgetItem(m_decisions);

@@ -1,6 +1,7 @@
 #include "gui/models/logs/console_model.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "engine/diagnosis/findings/node_label.h"
@@ -171,8 +172,8 @@ std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(
         return m_status &&
                (member == nullptr || !wire::isLiveState(diagnosis::toNodeState(member->verdict())));
     });
-    for (auto line = m_messages.lines.rbegin(); line != m_messages.lines.rend(); ++line) {
-        const events::MessageRef later = line->content.message();
+    for (const auto& line : std::views::reverse(m_messages.lines)) {
+        const events::MessageRef later = line.content.message();
         if (later->id == broadcast.id) {
             break;
         }

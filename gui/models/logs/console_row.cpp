@@ -250,7 +250,7 @@ bool ConsoleRow::matches(const FilterTerm& term) const {
         return !entry()->peer.ip.empty() && term.matchesAny(listFieldValues(Note));
     }
     const base::Bytes& payload = *message()->payload;
-    if (base::asText(payload).find(term.token.value.toStdString()) != std::string_view::npos) {
+    if (base::asText(payload).contains(term.token.value.toStdString())) {
         return true;
     }
     if (!m_decodedPayload) {

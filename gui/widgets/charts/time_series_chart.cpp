@@ -8,6 +8,7 @@
 #include <QToolTip>
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 #include <utility>
 
 #include "gui/models/common/text_format.h"
@@ -191,9 +192,9 @@ void TimeSeriesChart::paintEvent(QPaintEvent*) {
     paintValueGrid(painter, time, values, m_format);
     paintTimeLabels(painter, time, values.start + 3);
     painter.setRenderHint(QPainter::Antialiasing);
-    for (auto series = m_series.rbegin(); series != m_series.rend(); ++series) {
-        paintSeries(painter, *series, time, values);
-        paintFailureMarks(painter, *series, time, values.start);
+    for (const auto& series : std::views::reverse(m_series)) {
+        paintSeries(painter, series, time, values);
+        paintFailureMarks(painter, series, time, values.start);
     }
     if (m_wallScale) {
         paintGaps(painter, {m_wallScale->range, time.start, time.end, m_gaps}, values.end,

@@ -5,7 +5,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 Phrase formatLookupAdvice(std::string_view host) {
-    if (host.ends_with(".svc") || host.find(".svc.") != std::string_view::npos) {
+    if (host.ends_with(".svc") || host.contains(".svc.")) {
         return phrase(
             "Check that the Kubernetes service exists and has a ready pod, or set "
             "publishNotReadyAddresses on it. The name resolves only inside Kubernetes, so connect "

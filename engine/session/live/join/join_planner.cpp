@@ -302,7 +302,7 @@ bool isNamedByAddress(const poller::ViewRow& row) {
     const std::string_view name = row.name();
     const base::HostPort parts = base::splitHostPort(name);
     const bool hasPort = parts.port && app_protocols::isServicePort(*parts.port);
-    return hasPort || name.find("://") != std::string_view::npos;
+    return hasPort || name.contains("://");
 }
 
 std::optional<base::Phrase> describeAddressNameRisk(const ProgramRows& peers) {

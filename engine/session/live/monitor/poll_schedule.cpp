@@ -55,7 +55,7 @@ poller::PollCluster PollSchedule::complete(poller::PollCluster command) {
     }
     for (const auto& [name, address] : m_restoredSeeds) {
         // Without the name, a failed poll would be no evidence about the node.
-        const bool canPrefix = !name.empty() && name.find('/') == std::string::npos;
+        const bool canPrefix = !name.empty() && !name.contains('/');
         command.seeds.push_back((canPrefix ? name + "/" : "") + address.toString());
     }
     return command;
