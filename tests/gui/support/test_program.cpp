@@ -1,7 +1,9 @@
 #include "tests/gui/support/test_program.h"
 
 #include <QApplication>
+#include <QSettings>
 #include <QStyleFactory>
+#include <QTemporaryDir>
 #include <cstdio>
 #include <map>
 #include <vector>
@@ -41,6 +43,11 @@ int main(int argc, char** argv) {
     QApplication application(argc, argv);
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     QApplication::setQuitOnLastWindowClosed(false);
+    // Tests that run at the same time must not share their settings, profiles or saved messages.
+    const QTemporaryDir settings;
+    for (const auto format : {QSettings::NativeFormat, QSettings::IniFormat}) {
+        QSettings::setPath(format, QSettings::UserScope, settings.path());
+    }
     const auto chosen = argc > 1 ? tests().find(argv[1]) : tests().end();
     if (chosen == tests().end()) {
         return listTests();
