@@ -2,7 +2,6 @@
 # memberlist, and "new" is the latest release of Serf and memberlist, built from Go modules. A test
 # whose peer is missing is skipped with the reason.
 
-find_program(SWIMSCOPE_PYTHON NAMES python3 HINTS /usr/bin REQUIRED)
 file(GLOB_RECURSE gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/gopeer/*)
 
 # Use the distribution's Go compiler and memberlist, regardless of PATH.
@@ -98,7 +97,7 @@ function(add_case)
     set(suite CONFIGURATIONS ${CASE_CONFIGURATION})
   endif()
   add_test(NAME ${CASE_NAME} ${suite}
-    COMMAND ${SWIMSCOPE_PYTHON} -W error::ResourceWarning -m unittest ${CASE_TEST}
+    COMMAND Python3::Interpreter -W error::ResourceWarning -m unittest ${CASE_TEST}
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(${CASE_NAME} PROPERTIES
     LABELS "realtime;${CASE_LABELS}" TIMEOUT 600 COST ${CASE_COST}
@@ -120,13 +119,13 @@ endforeach()
 
 add_test(NAME interop.pkexec CONFIGURATIONS pkexec
   COMMAND unshare --net --mount --pid --fork --kill-child --mount-proc
-    ${SWIMSCOPE_PYTHON} -m unittest pkexec_capture
+    ${Python3_EXECUTABLE} -m unittest pkexec_capture
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(interop.pkexec PROPERTIES
   LABELS "pkexec;realtime" TIMEOUT 300 ENVIRONMENT "${environment}")
 
 add_test(NAME interop.soak CONFIGURATIONS full
-  COMMAND ${SWIMSCOPE_PYTHON} -m unittest soak
+  COMMAND Python3::Interpreter -m unittest soak
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(interop.soak PROPERTIES
   LABELS "soak;realtime" TIMEOUT 420 RUN_SERIAL TRUE ENVIRONMENT "${environment}")

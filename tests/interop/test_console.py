@@ -1,6 +1,6 @@
 """The console of swimscope-node on a terminal."""
 
-import contextlib
+import ctypes
 import os
 import pathlib
 import select
@@ -11,11 +11,14 @@ from support.harness import TIMEOUT, Case, built, in_default_suite, unavailable,
 from support.peers import GoPeer, SwimscopeNode
 from support.terminal import Terminal
 
+# The Python of conda-forge lacks os.pidfd_open(), because it is built for older kernels.
+SYS_PIDFD_SEND_SIGNAL, SYS_PIDFD_OPEN = 424, 434
+syscall = ctypes.CDLL(None).syscall
+
 
 def end_process(descriptor):
     """Kills a job of the shell, which would otherwise keep the address of the next test."""
-    with contextlib.suppress(ProcessLookupError):
-        signal.pidfd_send_signal(descriptor, signal.SIGKILL)
+    syscall(SYS_PIDFD_SEND_SIGNAL, descriptor, signal.SIGKILL, None, 0)
     select.select([descriptor], [], [], TIMEOUT)
     os.close(descriptor)
 
@@ -35,7 +38,7 @@ class ConsoleTest(Case):
                           f"--name local --bind {self.network.address()}")
         self.terminal.type(f"sh {script} {arguments}\n")
         self.pid = int(self.terminal.wait(r"pid (\d+)\.")[1])
-        self.addCleanup(end_process, os.pidfd_open(self.pid))
+        self.addCleanup(end_process, syscall(SYS_PIDFD_OPEN, self.pid, 0))
 
     def join(self, more=""):
         self.launch(f"join {self.peer.address} --force {more}")

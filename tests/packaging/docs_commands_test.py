@@ -198,21 +198,24 @@ class SectionTest(unittest.TestCase):
                 self.run_until_success(command, pattern)
         self.assertEqual(unused, set(), "the section no longer has these commands")
 
-    def start(self, script):
+    def start(self, script, pass_fds=()):
         """Starts a shell in its own process group. Returns the process and its output file."""
         self.started += 1
         log = self.directory / f"command-{self.started}.out"
         with log.open("wb") as output:
             process = subprocess.Popen(["bash", "-c", script], cwd=self.directory,
                                        env=self.environment, stdin=subprocess.PIPE, stdout=output,
-                                       stderr=subprocess.STDOUT, start_new_session=True)
+                                       stderr=subprocess.STDOUT, start_new_session=True,
+                                       pass_fds=pass_fds)
         self.addCleanup(self.stop, process)
         return process, log
 
     def start_peer(self, command):
-        process, log = self.start(command.text + " wait $!")
-        descriptor = os.pidfd_open(process.pid)
+        # The pipe becomes readable when the peer and its shell have exited.
+        descriptor, inherited = os.pipe()
         self.addCleanup(os.close, descriptor)
+        _, log = self.start(command.text + " wait $!", pass_fds=[inherited])
+        os.close(inherited)
         self.peers[descriptor] = log
 
     @staticmethod
