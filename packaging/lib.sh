@@ -310,22 +310,21 @@ install_toolchain() {
     done
     ln -sf "../gcc/bin/$machine-conda-linux-gnu-gcov" "$bin/gcov"
     ln -sf c++ "$bin/g++"
-    # An existing build folder would keep its compiler.
-    rm -f build/*/CMakeCache.txt
     install packaging/conda-gcc "$bin/c++"
 }
 
 # Provides the required GCC, CMake and Python on a system with apt, whose own packages may be too
-# old. An installed toolchain stays in use until it is deleted.
+# old. It prefers the tools on PATH.
 need_toolchain() {
-    uses_apt || return 0
+    if ! uses_apt || has_system_toolchain; then
+        return
+    fi
     if [ ! -x "$toolchain_prefix/bin/c++" ]; then
-        if has_system_toolchain; then
-            return
-        fi
         log_step "Cannot use the tools on PATH: expected at least GCC $gcc_version," \
             "CMake $cmake_version and Python $python_version"
         install_toolchain
+        # An existing build folder would keep its old compiler.
+        rm -f build/*/CMakeCache.txt
     fi
     export PATH="$toolchain_prefix/bin:$PATH"
 }

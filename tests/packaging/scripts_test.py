@@ -201,6 +201,16 @@ class DependencyTest(ScriptCase):
             self.stub(name, STUBS[name])
             shutil.rmtree(self.clone / "build/toolchain")
 
+    def test_the_toolchain_of_a_release_check_does_not_replace_current_tools(self):
+        self.stub("micromamba", 'mkdir -p "$5/bin"; cp "$FOLDER/new/cmake" "$5/bin"')
+        self.stub("cmake", "exit 1", self.folder / "new")
+        cache = self.clone / "build/dev/CMakeCache.txt"
+        cache.touch()
+        subprocess.run(["bash", "-c", "source packaging/lib.sh; install_toolchain"], check=True,
+                       cwd=self.clone, env=self.environment, stdout=subprocess.DEVNULL)
+        self.run_script("run")
+        self.assertTrue(cache.exists())
+
     def test_an_interrupted_installation_of_the_toolchain_is_repeated(self):
         self.stub("c++", "echo 12")
         self.stub("micromamba", 'mkdir -p "$5/bin"; [ "${5##*/}" = gcc ]')
