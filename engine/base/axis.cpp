@@ -45,9 +45,10 @@ double Axis::clockTickStep(double minSpacing) const {
 
 std::vector<double> Axis::ticks(double step, double origin) const {
     std::vector<double> values;
+    const double first = std::ceil((from - origin) / step - kAxisTolerance);
     const double last = (to - origin) / step + kAxisTolerance;
-    for (double i = std::ceil((from - origin) / step - kAxisTolerance); i <= last; ++i) {
-        values.push_back(origin + i * step);
+    for (int i = 0; i <= last - first; ++i) {
+        values.push_back(origin + (first + i) * step);
     }
     return values;
 }

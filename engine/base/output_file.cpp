@@ -60,7 +60,9 @@ bool hasRecordingSignature(const std::string& path) {
     }
     // A database in use must not be opened here, because closing any of its descriptors releases
     // the POSIX locks of all SQLite connections in this process.
-    if (std::filesystem::exists(std::filesystem::canonical(path, ignored) += "-wal", ignored)) {
+    std::filesystem::path writeAheadLog = std::filesystem::canonical(path, ignored);
+    writeAheadLog += "-wal";
+    if (std::filesystem::exists(writeAheadLog, ignored)) {
         return true;
     }
     // The header of an SQLite file has the application ID in big-endian order.

@@ -124,12 +124,13 @@ void HistoryBridge::submit(Request& request, void (HistoryBridge::*repeat)(), Jo
         m_progressTimer.start(kProgressDelay);
     }
     read(std::move(job), this,
-         [this, &request, repeat, done, source = std::weak_ptr(m_source)](auto result) {
+         [this, &request, repeat, done = std::move(done),
+          source = std::weak_ptr(m_source)](auto&& result) {
              if (source.lock() != m_source) {
                  return;
              }
              const bool isRepeated = std::exchange(request, {}).isRepeated;
-             done(std::move(result));
+             done(std::forward<decltype(result)>(result));
              if (!isLoading()) {
                  endLoad();
              }

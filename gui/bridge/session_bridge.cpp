@@ -131,7 +131,7 @@ void SessionBridge::connectHistory() {
         m_models.findings.setHistory(m_history);
         if (const std::optional<base::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
-            m_status.clock().setReplayTime(*cursor);
+            m_status.clock().setReplayTime(cursor);
             return;
         }
         m_models.resumeLive();

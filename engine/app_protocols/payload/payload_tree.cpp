@@ -366,6 +366,7 @@ private:
 
     template <typename Value>
     static Value& unwrapFormatCall(Value& content) {
+        // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): every caller passes an lvalue.
         return content.type == json::Type::Call ? content.children.back() : content;
     }
 

@@ -42,7 +42,7 @@ std::string matrixText(const LinkMap& links, std::vector<std::string> names,
     });
     std::vector<TableRow> rows{TableRow{"FROM \\ TO (ms)"}};
     for (const std::string& to : names) {
-        rows.front().push_back(printableName(to));
+        rows.front().emplace_back(printableName(to));
     }
     for (const std::string& from : names) {
         TableRow row{printableName(from)};

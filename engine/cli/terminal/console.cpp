@@ -120,7 +120,7 @@ ParseResult parseMode(ConsoleArguments& arguments) {
     if (!mode) {
         return base::Error{base::phrase("Invalid mode: expected observe, observe-tcp or join")};
     }
-    return toConsoleLine(session::SetModeCommand{*mode});
+    return toConsoleLine(session::SetModeCommand{mode});
 }
 
 ParseResult parseSend(ConsoleArguments& arguments) {

@@ -15,6 +15,7 @@ void mapInputRecord(codec::Mapper& mapper, pb::Entry& pb, diagnosis::Input& valu
 }
 
 template <typename Pb, typename Value>
+// NOLINTNEXTLINE(performance-unnecessary-value-param): `map` needs a mutable copy.
 base::Bytes encodeSingleRecord(int number, Value value, void (*map)(codec::Mapper&, Pb&, Value&)) {
     codec::Mapper mapper(codec::Mapper::Mode::Encode);
     Pb message;

@@ -130,16 +130,16 @@ Values Row::values() const {
     for (int column = 0; column < sqlite3_column_count(m_statement); ++column) {
         switch (sqlite3_column_type(m_statement, column)) {
             case SQLITE_NULL:
-                result.push_back(Value());
+                result.emplace_back();
                 break;
             case SQLITE_TEXT:
-                result.push_back(Value(base::asText(blob(column))));
+                result.emplace_back(base::asText(blob(column)));
                 break;
             case SQLITE_BLOB:
-                result.push_back(Value(base::toBytes(blob(column))));
+                result.emplace_back(base::toBytes(blob(column)));
                 break;
             default:
-                result.push_back(Value(integer(column)));
+                result.emplace_back(integer(column));
                 break;
         }
     }

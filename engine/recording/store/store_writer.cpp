@@ -299,7 +299,8 @@ void StoreWriter::append(base::BytesView entries) {
     if (!m_impl->segmentBytes) {
         return;
     }
-    if ((*m_impl->segmentBytes += entries.size()) > storage::kMaxSegmentBytes) {
+    *m_impl->segmentBytes += entries.size();
+    if (*m_impl->segmentBytes > storage::kMaxSegmentBytes) {
         m_impl->database->fail(
             {base::phrase("Cannot write {0}: the recording exceeds the size limits",
                           m_impl->database->displayName())});

@@ -349,7 +349,7 @@ private:
         if (std::ranges::count(gossipingStores, store) > 0) {
             return std::nullopt;
         }
-        const base::Phrase reason =
+        base::Phrase reason =
             base::phrase("According to {0}, the ingester ring does not use gossip.", setting);
         const auto selectsMemberlist = [](const auto& entry) {
             return entry.first.ends_with("kvstore.store") && entry.second.front() == "memberlist";

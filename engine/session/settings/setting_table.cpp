@@ -283,7 +283,7 @@ struct TagFormat {
 /// Returns a codec that reads a setting with `get`, writes it with `set`, and converts its text
 /// with `format`.
 template <typename Format, typename Get, typename Set>
-Codec bindAccessors(Format format, Get get, Set set) {
+Codec bindAccessors(const Format& format, Get get, Set set) {
     const auto parse = [=](const SettingValue& texts, const std::string& name,
                            LiveSettings& settings) {
         auto value = get(settings);
@@ -306,14 +306,14 @@ Codec bindAccessors(Format format, Get get, Set set) {
 }
 
 template <typename Value, typename Format>
-Codec bindField(Value LiveSettings::* member, Format format) {
+Codec bindField(Value LiveSettings::* member, const Format& format) {
     return bindAccessors(
         format, [member](const LiveSettings& settings) { return settings.*member; },
         [member](LiveSettings& settings, Value value) { settings.*member = std::move(value); });
 }
 
 template <typename Value, typename Format>
-Codec bindAgentField(Value diagnosis::ConfiguredAgent::* member, Format format) {
+Codec bindAgentField(Value diagnosis::ConfiguredAgent::* member, const Format& format) {
     return bindAccessors(
         format, [member](const LiveSettings& settings) { return settings.agent.*member; },
         [member](LiveSettings& settings, Value value) {
@@ -323,7 +323,7 @@ Codec bindAgentField(Value diagnosis::ConfiguredAgent::* member, Format format) 
 
 /// The row must apply only to the source `Owner`.
 template <typename Owner, typename Value, typename Format>
-Codec bindSourceField(Value Owner::* member, Format format) {
+Codec bindSourceField(Value Owner::* member, const Format& format) {
     return bindAccessors(
         format,
         [member](const LiveSettings& settings) -> Value {
@@ -424,7 +424,7 @@ Codec bindOptionalBytes(std::optional<base::Bytes> LiveSettings::* member) {
 }
 
 template <typename Element, typename List, typename Format>
-Codec bindList(List LiveSettings::* member, Format format) {
+Codec bindList(List LiveSettings::* member, const Format& format) {
     const auto parse = [=](const SettingValue& texts, const std::string& name,
                            LiveSettings& settings) {
         std::vector<Element> elements(texts.size());

@@ -63,8 +63,8 @@ Faults readSlow(TokenReader& reader) {
 Faults readSteady(TokenReader& reader) {
     Faults faults;
     for (const HostId host : reader.readHosts()) {
-        faults.push_back(Slow{host, {}});
-        faults.push_back(Stutter{host, {}, {}});
+        faults.emplace_back(Slow{host, {}});
+        faults.emplace_back(Stutter{host, {}, {}});
     }
     return faults;
 }

@@ -52,6 +52,8 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
         case TagField:
             return term.matchesText(tagValueText(
                 node, term.token.field.mid(term.field == TagField ? 4 : 0), Qt::CaseInsensitive));
+        default:
+            break;
     }
     if (term.field == NodeTableModel::Agreement && !term.number) {
         return node.observerCount() > 0 &&

@@ -59,8 +59,7 @@ QString trendText(const Node& node, base::WallTime) {
 }
 
 QString lossText(const Node& node, base::WallTime) {
-    const auto loss = displayedLoss(node);
-    return loss ? TextFormat::percent(*loss) : TextFormat::placeholder();
+    return TextFormat::percent(displayedLoss(node));
 }
 
 QString agreementText(const Node& node, base::WallTime) {
