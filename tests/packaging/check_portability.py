@@ -31,6 +31,13 @@ def link_third_party_headers(folder):
                 (folder / header.relative_to(system)).symlink_to(header)
 
 
+def patch_asio(folder):
+    """Adds an include that Asio 1.22 of Debian 12 lacks. Since C++23, libc++ no longer supplies it indirectly."""
+    header = folder / "asio/detail/config.hpp"
+    header.parent.mkdir(parents=True)
+    header.write_text("#include <exception>\n#include_next <asio/detail/config.hpp>\n", "utf-8")
+
+
 def make_compiler(prefix, target, clang_target, headers):
     """Zig's own driver lacks -fsyntax-only, so this calls its Clang with the same libc++ macros."""
     zig, library = prefix / "bin/zig", prefix / "lib/zig"
@@ -68,13 +75,14 @@ def main(build, prefix, jobs):
     engine = [unit for unit in units if re.search(r" -o (engine|tests/CMakeFiles)/", unit["command"])]
     if not any("/Unity/" in unit["file"] for unit in engine):
         sys.exit(f"Invalid build directory {build}: expected a unity build")
-    with tempfile.TemporaryDirectory() as third_party:
+    with tempfile.TemporaryDirectory() as third_party, tempfile.TemporaryDirectory() as patches:
         link_third_party_headers(Path(third_party))
+        patch_asio(Path(patches))
         machine = sysconfig.get_config_var("MULTIARCH")
-        linux = make_compiler(prefix, machine, machine, SYSTEM_HEADERS)
+        linux = make_compiler(prefix, machine, machine, [patches, *SYSTEM_HEADERS])
         macos = make_compiler(prefix, f"aarch64-macos.{MACOS_VERSION}",
                               f"arm64-apple-macos{MACOS_VERSION}",
-                              ["libc/include/any-macos-any", "libc/include/any-darwin-any", third_party])
+                              ["libc/include/any-macos-any", "libc/include/any-darwin-any", patches, third_party])
         checks = [("macOS", macos, unit) for unit in engine] + [("libc++", linux, unit) for unit in units]
         with ThreadPoolExecutor(int(jobs)) as pool:
             return 0 if all(list(pool.map(check, checks))) else 1
