@@ -90,7 +90,8 @@ VARIANTS = {
     "probe_interval_zero": config("ProbeInterval=0"),
     "probe_interval_small": config("ProbeInterval=200ms"),
     "probe_interval_large": config("ProbeInterval=1h"),
-    "probe_timeout_zero": config("ProbeTimeout=0"),
+    # A node fails an indirect probe unless the ack overtakes a timer that has already expired.
+    "probe_timeout_zero": config("ProbeTimeout=0", findings=("link-broken", "link-one-way")),
     "probe_timeout_small": config("ProbeTimeout=20ms"),
     "probe_timeout_large": config("ProbeTimeout=1m"),
     "indirect_checks_zero": config("IndirectChecks=0"),

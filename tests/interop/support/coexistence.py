@@ -66,7 +66,7 @@ class Variant:
     needs_consent: bool = False
     # True if the stranger also edits its metadata.
     edits_metadata: bool = False
-    # The number of nodes that a join may crash, if it is lower than that of the control.
+    # The number of nodes that a join may crash if the Go node's join crashes any.
     max_exits: int = NODE_COUNT
     is_in_default_suite: bool = False
 
@@ -344,7 +344,8 @@ class VariantRun:
 def compare_effects(step, variant):
     """Yields the harm that only the trial shows."""
     trial, control = step.trial, step.control
-    allowed_exits = min(len(control.exits), variant.max_exits)
+    # After the first crash, the number of further ones is random.
+    allowed_exits = variant.max_exits if control.exits else 0
     if len(trial.exits) > allowed_exits:
         yield f"{len(trial.exits)} nodes exited instead of {allowed_exits}: {trial.exits}"
     # The survivors of a crash log its consequences.
