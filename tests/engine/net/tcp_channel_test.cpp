@@ -47,7 +47,9 @@ struct StreamInbox final : TcpChannel::Owner {
     }
     void onStreamData(ExchangeId id, base::BytesView bytes) override {
         base::Bytes& all = streams[id].bytes;
-        all.insert(all.end(), bytes.begin(), bytes.end());
+        // Without optimization, insert() copies single bytes, which is too slow with a sanitizer.
+        all.resize(all.size() + bytes.size());
+        std::ranges::copy(bytes, all.end() - std::ssize(bytes));
     }
     void onStreamPaused(ExchangeId id) override { streams[id].paused = true; }
     void onStreamEnded(ExchangeId id) override { streams[id].ended = true; }
