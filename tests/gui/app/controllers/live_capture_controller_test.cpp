@@ -142,6 +142,7 @@ private Q_SLOTS:
     void theDemoHasNeitherTheActionNorTheCheck() {
         m_fixture.reset();
         m_fixture = std::make_unique<WindowFixture>();
+        m_fixture->window->resize(1280, 900);
         QVERIFY(m_fixture->joinDemo() > 0);
         QVERIFY(!m_fixture->action("actionCapture").isEnabled() && !isShown("liveCaptureState"));
         QVERIFY(isShown("overviewChecks"));

@@ -18,6 +18,8 @@ class DeadNodeEndToEndTest : public QObject {
 private Q_SLOTS:
     void theOverviewDoesNotRepeatTheHeadline() {
         WindowFixture app;
+        // A narrow window hides the overview.
+        app.window->resize(1280, 900);
         QCOMPARE(app.joinDemo(), kDemoMembers);
         const auto readOverview = [&app] {
             QString text;
