@@ -11,7 +11,7 @@ import signal
 import subprocess
 
 from support.harness import TIMEOUT, Case, JsonProcess, built, in_default_suite, wait_until
-from support.peers import GoPeer, SerfAgent, wait_converged
+from support.peers import GoPeer, SerfAgent, old_go_peer_path, wait_converged
 
 KEY = base64.b64encode(b"sixteen byte key").decode()
 
@@ -109,7 +109,7 @@ class SendTest(Case):
             return json.loads(done.stdout)["message"]
 
         for seed in range(first_seed, first_seed + 15):
-            go = [os.environ["SWIMSCOPE_GOPEER"], "-format", name, "-seed", str(seed)]
+            go = [old_go_peer_path(), "-format", name, "-seed", str(seed)]
             sample = subprocess.check_output(go, text=True, timeout=TIMEOUT).strip()
             decoded = send("--format", "hex", sample)["decoded"]
             self.assertEqual(decoded["format"], name)
@@ -139,7 +139,7 @@ class SendTest(Case):
     @in_default_suite
     def test_go_decodes_the_shown_text_of_nested_records(self):
         """See checkNotation in gopeer/notation.go."""
-        command = [built("SWIMSCOPE_GOPEER", "gopeer"), "-seed", str(choose_seed()),
+        command = [old_go_peer_path(), "-seed", str(choose_seed()),
                    "-payload-host", built("SWIMSCOPE_PAYLOAD_HOST", "payload_host"),
                    "-count", os.environ.get("SWIMSCOPE_RECORDS", "100")]
         counts = json.loads(subprocess.check_output(command, timeout=10 * TIMEOUT))

@@ -244,6 +244,12 @@ class Alertmanager(Process):
         return self._api("silences", body)["silenceID"]
 
 
+def old_go_peer_path():
+    """Returns the path of the Go peer on Debian's memberlist. Skips the test if it is not built."""
+    return program(os.environ.get("SWIMSCOPE_GOPEER", ""),
+                   "golang-go and golang-github-hashicorp-memberlist-dev")
+
+
 class GoPeer(JsonProcess):
     """gopeer/main.go, a plain memberlist program, built with 0.2.2 or the latest release."""
 
@@ -256,8 +262,7 @@ class GoPeer(JsonProcess):
         if self.generation == "new":
             path = built_if_possible("SWIMSCOPE_GOPEER_NEW", "the Go peer on the latest memberlist")
         else:
-            path = program(os.environ.get("SWIMSCOPE_GOPEER", ""),
-                           "golang-go and golang-github-hashicorp-memberlist-dev")
+            path = old_go_peer_path()
         command = [path, "-name", name, "-bind", address, "-port", str(port), "-timing", timing]
         for option, value in (("-join", join), ("-key", key), ("-meta", meta), ("-label", label),
                               ("-state", state), ("-extra", extra), ("-retransmits", retransmits)):
