@@ -283,7 +283,7 @@ struct TagFormat {
 /// Returns a codec that reads a setting with `get`, writes it with `set`, and converts its text
 /// with `format`.
 template <typename Format, typename Get, typename Set>
-Codec bindAccessors(const Format& format, Get get, Set set) {
+Codec bindAccessors(const Format& format, const Get& get, const Set& set) {
     const auto parse = [=](const SettingValue& texts, const std::string& name,
                            LiveSettings& settings) {
         auto value = get(settings);
