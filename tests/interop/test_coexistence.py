@@ -90,8 +90,8 @@ VARIANTS = {
     "probe_interval_zero": config("ProbeInterval=0"),
     "probe_interval_small": config("ProbeInterval=200ms"),
     "probe_interval_large": config("ProbeInterval=1h"),
-    # A node fails an indirect probe unless the ack overtakes a timer that has already expired.
-    "probe_timeout_zero": config("ProbeTimeout=0", findings=("link-broken", "link-one-way")),
+    # Nearly every indirect probe times out, but a few succeed, so single links appear broken.
+    "probe_timeout_zero": config("ProbeTimeout=0", findings=("link-broken",)),
     "probe_timeout_small": config("ProbeTimeout=20ms"),
     "probe_timeout_large": config("ProbeTimeout=1m"),
     "indirect_checks_zero": config("IndirectChecks=0"),
