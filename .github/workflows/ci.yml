@@ -26,6 +26,10 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
       - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+          cache: false
       # GCC, CMake and Python come from conda-forge, because those of Debian are too old.
       - uses: mamba-org/setup-micromamba@v2
         with:
