@@ -29,6 +29,10 @@ foreach(program serf_member stress_member)
     -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/${program} -DTO=${examples}/${program}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 endforeach()
+add_step(earlier_programs installed_library "" ${CMAKE_COMMAND} ${project}
+  -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/earlier_programs
+  -DTO=${CMAKE_CURRENT_BINARY_DIR}/earlier_programs
+  "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 # Checks that every low-level API name in the migration guide exists.
 set(guide ${PROJECT_SOURCE_DIR}/docs/guides/library.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
