@@ -263,6 +263,14 @@ void Driver::start() {
     flush();
 }
 
+void Driver::stopListening() {
+    m_impl->tcpChannel.stopListening();
+}
+
+bool Driver::isReceiving() const {
+    return m_impl->tcpChannel.isReceiving();
+}
+
 void Driver::flush() {
     m_impl->drainAndArmTimer(m_impl->loop.now());
 }

@@ -33,6 +33,10 @@ public:
     void setConnectHandler(std::function<void(const base::Endpoint& source)> handler);
     /// Starts receiving.
     void start();
+    /// Refuses new TCP connections. Those that the kernel has already established are still read.
+    void stopListening();
+    /// Returns false once stopListening() has been called and no inbound stream can deliver data.
+    bool isReceiving() const;
     /// Performs pending actions and re-arms the timer. Call after using the state machine directly,
     /// such as to start it or submit a command.
     void flush();

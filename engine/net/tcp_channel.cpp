@@ -13,6 +13,7 @@
 #include "engine/net/limits.h"
 #include "engine/net/open_socket.h"
 #include "engine/net/tcp_stream.h"
+#include "engine/platform/descriptor.h"
 
 namespace swimscope::net {
 
@@ -65,6 +66,7 @@ struct TcpChannel::State final : TcpStream::Owner, std::enable_shared_from_this<
     Loop& loop;
     /// Never resized, because pending handlers refer to listeners by index.
     std::vector<Listener> listeners;
+    bool admitsConnections = true;
     /// Null after the channel is destroyed, at which point all streams are closed.
     TcpChannel::Owner* owner;
     std::map<ExchangeId, std::shared_ptr<TcpStream>> streams;
@@ -88,33 +90,42 @@ bool isInboundId(ExchangeId id) {
 }  // namespace
 
 void TcpChannel::State::accept(std::size_t listener) {
-    if (listeners[listener].accepting || !owner) {
+    tcp::acceptor& acceptor = listeners[listener].acceptor;
+    if (!acceptor.is_open()) {
+        return;
+    }
+    if (!admitsConnections && !platform::waitReadable({acceptor.native_handle()}, {})) {
+        asio::error_code ignored;
+        acceptor.close(ignored);
+        return;
+    }
+    if (listeners[listener].accepting) {
         return;
     }
     listeners[listener].accepting = true;
-    listeners[listener].acceptor.async_wait(
-        tcp::acceptor::wait_read, [self = shared_from_this(), listener](asio::error_code error) {
-            Listener& ready = self->listeners[listener];
-            ready.accepting = false;
-            if (!self->owner) {
-                return;
-            }
-            if (error || !self->canAccept()) {
-                self->retryAccept(listener);
-                return;
-            }
-            tcp::socket socket(self->loop.context());
-            error = acceptSocket(ready.acceptor, socket);
-            if (error && error != asio::error::would_block) {
-                self->retryAccept(listener);
-                return;
-            }
-            ready.backoff = kAcceptBackoffMin;
-            if (!error) {
-                self->addAccepted(std::move(socket));
-            }
-            self->accept(listener);
-        });
+    acceptor.async_wait(tcp::acceptor::wait_read,
+                        [self = shared_from_this(), listener](asio::error_code error) {
+                            Listener& ready = self->listeners[listener];
+                            ready.accepting = false;
+                            if (!self->owner) {
+                                return;
+                            }
+                            if (error || !self->canAccept()) {
+                                self->retryAccept(listener);
+                                return;
+                            }
+                            tcp::socket socket(self->loop.context());
+                            error = acceptSocket(ready.acceptor, socket);
+                            if (error && error != asio::error::would_block) {
+                                self->retryAccept(listener);
+                                return;
+                            }
+                            ready.backoff = kAcceptBackoffMin;
+                            if (!error) {
+                                self->addAccepted(std::move(socket));
+                            }
+                            self->accept(listener);
+                        });
 }
 
 bool TcpChannel::State::canAccept() const {
@@ -227,6 +238,25 @@ TcpChannel::~TcpChannel() {
 
 void TcpChannel::start() {
     m_state->acceptAll();
+}
+
+void TcpChannel::stopListening() {
+    m_state->admitsConnections = false;
+    for (State::Listener& listener : m_state->listeners) {
+        // The kernel keeps the queued connections, and adds none while the queue exceeds this size.
+        asio::error_code ignored;
+        listener.acceptor.listen(/*backlog=*/0, ignored);
+    }
+    m_state->acceptAll();
+}
+
+bool TcpChannel::isReceiving() const {
+    const auto isOpen = [](const State::Listener& listener) { return listener.acceptor.is_open(); };
+    const auto isReading = [](const auto& entry) {
+        return isInboundId(entry.first) && !entry.second->isClosing();
+    };
+    return std::ranges::any_of(m_state->listeners, isOpen) ||
+           std::ranges::any_of(m_state->streams, isReading);
 }
 
 void TcpChannel::open(ExchangeId id, const base::Endpoint& to, base::Duration timeout) {

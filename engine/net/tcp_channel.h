@@ -51,6 +51,11 @@ public:
 
     /// Starts accepting connections.
     void start();
+    /// Admits no further connection. Those in the listen queue are still accepted, because their
+    /// senders may have written a whole message. The listeners close once that queue is empty.
+    void stopListening();
+    /// Returns true if a listener is open, or an inbound stream that the owner has not closed.
+    bool isReceiving() const;
     void open(io::ExchangeId id, const base::Endpoint& to, base::Duration timeout);
     /// Queues bytes for sending. Drops them if the stream has failed or been closed.
     void send(io::ExchangeId id, base::Bytes bytes);

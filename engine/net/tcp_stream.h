@@ -46,6 +46,7 @@ public:
 
     io::ExchangeId id() const { return m_id; }
     bool isClosed() const { return m_closed; }
+    bool isClosing() const { return m_closing; }
     bool isPaused() const { return m_paused; }
     /// Returns the local endpoint.
     asio::ip::tcp::endpoint localEndpoint() const;
