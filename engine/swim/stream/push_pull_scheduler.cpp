@@ -29,6 +29,11 @@ void PushPullScheduler::runPeriodic() {
 }
 
 void PushPullScheduler::syncNow(std::size_t count, std::span<const base::Endpoint> preferred) {
+    // A periodic push/pull in progress carries an older state. Its completion must not be mistaken
+    // for that of the last push/pulls.
+    if (m_core.hasLeft && count > 0 && m_last) {
+        m_exchanges.close(*m_last);
+    }
     for (const base::Endpoint& to : preferred.first(std::min(count, preferred.size()))) {
         m_exchanges.pushPull(to, /*join=*/0, {});
     }
