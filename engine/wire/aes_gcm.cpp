@@ -1,5 +1,6 @@
 #include "engine/wire/aes_gcm.h"
 
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
 
@@ -59,7 +60,13 @@ struct AesGcm::Impl {
     Context opening{EVP_CIPHER_CTX_new()};
 };
 
-AesGcm::AesGcm() : m_impl(std::make_unique<Impl>()) {}
+AesGcm::AesGcm() {
+    // A node in a static object still sends during exit(), when OpenSSL's own exit handler would
+    // have freed its state. The option only takes effect before the first use of OpenSSL.
+    base::check(OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr) == 1);
+    m_impl = std::make_unique<Impl>();
+}
+
 AesGcm::~AesGcm() = default;
 
 bool AesGcm::setKey(base::BytesView key) {
