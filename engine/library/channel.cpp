@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/library/cluster_impl.h"
 #include "engine/library/limits.h"
 
 namespace swimscope {
@@ -35,28 +36,34 @@ std::unique_ptr<Channel> Channel::create(Config config, Replica replica, Error& 
         return nullptr;
     }
     self->m_smallLimit = std::min(halfPacket, self->m_cluster->broadcastLimit());
+    self->m_cluster->m_impl->readState = [self] { return self->m_replica.localState(); };
     return channel;
 }
 
 void Channel::publish(std::string_view message, Cluster::Callback callback) {
     scheduleRefresh();
-    if (isSmall(message)) {
-        gossip(message, std::move(callback));
-    } else {
-        m_cluster->sendToPeers(message, std::move(callback));
+    Cluster::Impl& impl = *m_cluster->m_impl;
+    impl.hasPublishedState = true;
+    if (!isSmall(message)) {
+        impl.sendToPeers(message, std::move(callback), library::Origin::Published);
+        return;
     }
+    // The application's function may throw, so it runs before the message is tracked.
+    std::string name = findName(message);
+    impl.node().broadcast(std::move(name), base::toBytes(message),
+                          impl.trackMessage(std::move(callback), library::Origin::Published));
 }
 
-void Channel::gossip(std::string_view message, Cluster::Callback callback) {
-    std::string name;
-    if (m_replica.nameMessage) {
-        name = m_replica.nameMessage(message);
+std::string Channel::findName(std::string_view message) const {
+    if (!m_replica.nameMessage) {
+        return {};
     }
+    std::string name = m_replica.nameMessage(message);
     // The name only saves traffic, so a long key must not make the message fail.
     if (name.size() > library::kMaxBroadcastName) {
         name.clear();
     }
-    m_cluster->broadcastNamed(name, message, std::move(callback));
+    return name;
 }
 
 void Channel::handleMessage(const std::string& message) {
@@ -66,7 +73,9 @@ void Channel::handleMessage(const std::string& message) {
     }
     scheduleRefresh();
     if (isSmall(message)) {
-        gossip(message, /*callback=*/{});
+        // The sender still has the message, so the result of a relay does not matter.
+        m_cluster->m_impl->node().broadcast(findName(message), base::toBytes(message),
+                                            [](const swim::CommandResult&) {});
     }
 }
 
@@ -83,7 +92,7 @@ void Channel::refreshState() {
         m_refresh->cancel();
         m_refresh.reset();
     }
-    m_cluster->setState(m_replica.localState());
+    m_cluster->m_impl->refreshState();
 }
 
 }  // namespace swimscope

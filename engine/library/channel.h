@@ -15,9 +15,12 @@ namespace swimscope {
 /// The application data that a Channel replicates. The merges must tolerate duplicates, any order
 /// and invalid input. All nodes converge if the result of a merge does not depend on the order.
 ///
-/// The functions run like the handlers of Config, inside Cluster::run() or dispatch(). The
-/// exceptions are the first call of `localState`, in Channel::create(), and `nameMessage`, which
-/// Channel::publish() also calls.
+/// The functions run like the handlers of Config, inside Cluster::run() or dispatch(), with these
+/// exceptions:
+/// - Channel::create() and Cluster::leave() call `localState`, never while another thread is in a
+///   handler. Do not call them while holding a lock that `localState` takes. Its exceptions
+///   propagate out of them.
+/// - Channel::publish() calls `nameMessage`.
 struct Replica {
     /// Merges a message of Channel::publish(). Returns true if it has changed the data. Returning
     /// true for a duplicate would relay the message forever.
@@ -61,15 +64,17 @@ public:
     /// does not pass it to Replica::mergeMessage. Push/pull carries it after about 100 ms.
     ///
     /// The result is that of Cluster::broadcast() or Cluster::sendToPeers(), so a large message
-    /// fails if there are no peers. A failure needs no retry while the program runs, because
-    /// push/pull repairs it. Check the result of Cluster::leave() before the program exits.
+    /// fails if there are no peers. A failure needs no retry, because push/pull repairs it. Check
+    /// the result of Cluster::leave() before the program exits. It hands the current state to a
+    /// peer, and fails for an unsent message only if no peer has received that state.
     void publish(std::string_view message, Cluster::Callback callback = {});
 
 private:
     explicit Channel(Replica replica);
 
     bool isSmall(std::string_view message) const { return message.size() <= m_smallLimit; }
-    void gossip(std::string_view message, Cluster::Callback callback);
+    /// Returns the name under which `message` is gossiped, which may be empty.
+    std::string findName(std::string_view message) const;
     void handleMessage(const std::string& message);
     /// Makes push/pull carry the new state soon. Reading it after each change of a burst would take
     /// quadratic time.

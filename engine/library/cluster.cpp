@@ -2,18 +2,14 @@
 
 #include <algorithm>
 #include <atomic>
-#include <future>
 #include <locale>
 #include <optional>
-#include <type_traits>
 #include <utility>
-#include <variant>
 
 #include "engine/base/seed.h"
-#include "engine/library/inbox.h"
+#include "engine/library/cluster_impl.h"
 #include "engine/library/member_conversion.h"
 #include "engine/library/member_thread.h"
-#include "engine/library/pending_messages.h"
 #include "engine/library/veto.h"
 #include "engine/platform/process.h"
 #include "engine/swim/limits.h"
@@ -21,11 +17,6 @@
 namespace swimscope {
 
 namespace {
-
-template <typename Bytes>
-std::string toText(const Bytes& bytes) {
-    return std::string(base::asText(bytes));
-}
 
 /// Errors of the lower layers start in lowercase, because the programs embed them in sentences.
 std::string capitalizeError(std::string text) {
@@ -45,29 +36,6 @@ base::Result<base::Endpoint> parseDestination(std::string_view address) {
     return *to;
 }
 
-/// Returns a callback for `count` results, which passes the first failure or else a success to
-/// `done` after the last one.
-library::CompletionCallback combineResults(std::size_t count, library::CompletionCallback done) {
-    struct Progress {
-        std::size_t remaining;
-        swim::CommandResult combined;
-        library::CompletionCallback done;
-    };
-    const std::string text =
-        "Sent to " + std::to_string(count) + " of " + std::to_string(count) + " peers (TCP)";
-    const auto progress = std::make_shared<Progress>(
-        Progress{count, library::makeSuccess(base::verbatim(text)), std::move(done)});
-    return [progress](const swim::CommandResult& result) {
-        if (progress->combined.ok && !result.ok) {
-            progress->combined = result;
-        }
-        --progress->remaining;
-        if (progress->remaining == 0) {
-            progress->done(progress->combined);
-        }
-    };
-}
-
 /// Limits the timeout, because an extreme one would overflow the deadline.
 library::Deadline makeDeadline(std::chrono::nanoseconds timeout) {
     return std::chrono::steady_clock::now() +
@@ -75,97 +43,6 @@ library::Deadline makeDeadline(std::chrono::nanoseconds timeout) {
 }
 
 }  // namespace
-
-struct Cluster::Impl {
-    library::MemberThread& node() const {
-        library::throwIfInVeto();
-        return *member;
-    }
-    /// Queues the result for the dispatching thread. Thread-safe.
-    void report(const Callback& callback, OperationResult result) {
-        if (callback) {
-            inbox.put([callback, result = std::move(result)] { callback(result); });
-        } else if (!result.ok && handlers.onNotice) {
-            inbox.put(library::Notice{NoticeLevel::Warning, std::move(result.text)});
-        }
-    }
-    /// Wraps a callback so that the result is passed from the background thread to the dispatching
-    /// thread.
-    library::CompletionCallback wrapCallback(Callback callback) {
-        return [this, callback = std::move(callback)](const swim::CommandResult& result) {
-            if (callback || !result.ok) {
-                report(callback, library::toOperationResult(result));
-            }
-        };
-    }
-    /// Like wrapCallback(), for an operation that flush() waits for.
-    library::CompletionCallback trackMessage(Callback callback) {
-        library::throwIfInVeto();
-        return [this, ticket = pending.add(),
-                callback = std::move(callback)](const swim::CommandResult& result) {
-            if (!callback && result.ok) {
-                // Formatting a result costs as much as a tenth of a UDP message.
-                pending.complete(ticket, {.ok = true, .text = {}});
-            } else {
-                completeMessage(ticket, callback, library::toOperationResult(result));
-            }
-        };
-    }
-    void completeMessage(library::PendingMessages::Ticket ticket, const Callback& callback,
-                         const OperationResult& result) {
-        // In this order, a dispatch() after flush() invokes the callbacks of all flushed messages.
-        report(callback, result);
-        pending.complete(ticket, result);
-    }
-    void handle(const library::MemberChange& change) {
-        using Kind = library::MemberChange::Kind;
-        const auto* handler = &handlers.onUpdate;
-        if (change.kind == Kind::Join) {
-            handler = &handlers.onJoin;
-        } else if (change.kind == Kind::Leave) {
-            handler = &handlers.onLeave;
-        }
-        if (*handler) {
-            (*handler)(library::toMember(*change.identity, change.state));
-        }
-    }
-    void handle(const swim::MessageReceived& message) const {
-        const bool isReliable = message.via == swim::MessageTransport::Stream;
-        if (isReliable) {
-            member->resumeMessages();
-        }
-        handlers.onMessage({message.from.toString(), toText(message.bytes), isReliable});
-    }
-    void handle(const library::RemoteState& remote) const {
-        handlers.onRemoteState(remote.state, remote.join);
-    }
-    void handle(const library::CompletedPing& ping) const {
-        handlers.onPingComplete(library::toMember(*ping.member.identity, ping.member.state),
-                                ping.rtt, ping.payload);
-    }
-    void handle(const swim::NodeNameConflict& conflict) const {
-        handlers.onConflict(library::toMember(*conflict.existing.identity, conflict.existing.state),
-                            conflict.other.toString());
-    }
-    void handle(const library::Notice& notice) const {
-        if (handlers.onNotice) {
-            handlers.onNotice(notice.level, base::printable(notice.text));
-        }
-    }
-    void handle(const library::JoinStatus& status) const {
-        handlers.onJoinState(status.state, status.result);
-    }
-    void handle(const library::Inbox::Work& work) const { work(); }
-
-    const int process = platform::processId();
-    /// Only the handlers of this copy are used.
-    Config handlers;
-    library::Inbox inbox;
-    library::PendingMessages pending;
-    std::unique_ptr<library::MemberThread> member;
-    std::atomic<bool> stopped = false;
-    static_assert(std::atomic<bool>::is_always_lock_free);
-};
 
 std::string Member::address() const {
     const bool isV6 = ip.contains(':');
@@ -185,7 +62,9 @@ Cluster::~Cluster() {
     // parent, so an orderly shutdown would stop the parent from receiving.
     if (m_impl->process != platform::processId()) {
         [[maybe_unused]] const Impl* leaked = m_impl.release();
+        return;
     }
+    m_impl->shutDown();
 }
 
 std::unique_ptr<Cluster> Cluster::create(Config config, Error& error) {
@@ -294,23 +173,7 @@ void Cluster::sendToMembers(const std::vector<std::string>& members, std::string
 }
 
 void Cluster::sendToPeers(std::string_view bytes, Callback callback) {
-    library::MemberThread& node = m_impl->node();
-    std::vector<swim::Member> peers = node.liveMembers();
-    std::erase_if(peers, [&node](const swim::Member& peer) { return peer.name() == node.name(); });
-    if (peers.empty()) {
-        m_impl->completeMessage(
-            m_impl->pending.add(), callback,
-            {.text = "Cannot send: no other member is alive", .code = ErrorCode::NoPeers});
-        return;
-    }
-    const library::CompletionCallback done =
-        combineResults(peers.size(), m_impl->trackMessage(std::move(callback)));
-    std::vector<library::MemberThread::Recipient> recipients;
-    recipients.reserve(peers.size());
-    for (const swim::Member& peer : peers) {
-        recipients.push_back({std::string(peer.name()), done});
-    }
-    node.send(std::move(recipients), base::asBytes(bytes));
+    m_impl->sendToPeers(bytes, std::move(callback), library::Origin::Direct);
 }
 
 void Cluster::sendReliableToAddress(std::string_view address, std::string_view bytes,
@@ -363,6 +226,7 @@ void Cluster::setMeta(std::string_view meta, Callback callback) {
 
 void Cluster::setState(std::string_view state, Callback callback) {
     m_impl->node().setState(std::string(state), m_impl->trackMessage(std::move(callback)));
+    m_impl->hasPublishedState = !state.empty();
 }
 
 void Cluster::setAckPayload(std::string_view payload, Callback callback) {
@@ -390,23 +254,16 @@ void Cluster::setGossipVerify(bool incoming, bool outgoing, Callback callback) {
 }
 
 OperationResult Cluster::leave(std::chrono::nanoseconds timeout) {
-    const library::Deadline deadline = makeDeadline(timeout);
-    const bool hasLeft = m_impl->node().leave().wait_until(deadline) == std::future_status::ready;
-    m_impl->pending.keepFailures();
-    if (OperationResult flushed = m_impl->pending.flush(deadline); !flushed.ok) {
-        return flushed;
-    }
-    if (!hasLeft) {
-        return {.text = "The leave message is still being gossiped", .code = ErrorCode::Timeout};
-    }
-    return {.ok = true, .text = "Left the cluster"};
+    library::throwIfInVeto();
+    return m_impl->leave(makeDeadline(timeout));
 }
 
 void Cluster::run() {
     library::throwIfInVeto();
     while (!m_impl->stopped.exchange(false)) {
-        dispatch(std::chrono::hours(1));
+        m_impl->dispatchQueued(std::chrono::hours(1));
     }
+    m_impl->dispatchLastMessages();
 }
 
 void Cluster::stop() {
@@ -416,17 +273,9 @@ void Cluster::stop() {
 
 bool Cluster::dispatch(std::chrono::nanoseconds timeout) {
     library::throwIfInVeto();
-    m_impl->inbox.wait(timeout);
-    // Process only the events that are already queued. Handlers may queue more events, so draining
-    // the whole queue might never end.
-    const std::size_t due = m_impl->inbox.size();
-    for (std::size_t i = 0; i < due; ++i) {
-        if (const auto item = m_impl->inbox.next()) {
-            std::visit([this](const auto& value) { m_impl->handle(value); }, *item);
-        }
-    }
-    m_impl->inbox.clearWakeup();
-    return due > 0;
+    const bool hadEvents = m_impl->dispatchQueued(timeout);
+    const bool hadLastEvents = m_impl->dispatchLastMessages();
+    return hadEvents || hadLastEvents;
 }
 
 int Cluster::fd() const {

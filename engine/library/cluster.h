@@ -290,7 +290,8 @@ struct Config {
     /// Called with an English line for the log, such as a failed probe, a suspicion, a refutation,
     /// an unreachable seed, a key mismatch, or the failure of a call that has no callback. Rejected
     /// input, conflicts and blocked UDP are each reported at most once per ten seconds. The text is
-    /// safe to log, like OperationResult::text. Without this handler, the library logs nothing.
+    /// safe to log, like OperationResult::text. Without this handler, only lost messages are
+    /// reported, on standard error.
     std::function<void(NoticeLevel, const std::string&)> onNotice;
 
     /// Checks the peer's member list in a join, whichever side started it. A rejection discards the
@@ -341,8 +342,9 @@ private:
 /// delivered.
 ///
 /// A method with a callback returns at once. A failure goes to the callback, or else to
-/// Config::onNotice. flush() and leave() also return the failures of sends and broadcasts, and need
-/// no call of run() or dispatch().
+/// Config::onNotice. Without either, the failure of a message goes to standard error. flush() and
+/// leave() also return the failures of sends and broadcasts, and need no call of run() or
+/// dispatch().
 ///
 /// All methods may be called from any thread and from handlers, with two exceptions: the object
 /// must not be destroyed while one of its methods is running, and only one thread at a time may be
@@ -364,8 +366,9 @@ public:
     /// descriptors are exhausted. The node has no peers yet; see waitForJoin().
     static std::unique_ptr<Cluster> create(Config config, Error& error);
     /// Shuts down without leaving, so peers will mark this node as dead. Call leave() first for a
-    /// graceful exit. Discards unsent messages, and received ones that dispatch() has not handled.
-    /// Pending callbacks are not invoked.
+    /// graceful exit. Waits up to 10 seconds for pending sends and broadcasts. Calls no handler or
+    /// callback, so it reports on standard error what is lost: messages that remain unsent, and
+    /// received messages and failures that dispatch() has not handled.
     ~Cluster();
 
     std::string name() const;
@@ -473,21 +476,31 @@ public:
     /// Changes Config::gossipVerifyIncoming and Config::gossipVerifyOutgoing.
     void setGossipVerify(bool incoming, bool outgoing, Callback callback = {});
 
-    /// Leaves the cluster gracefully. Blocks until the leave message has reached its retransmit
-    /// limit; peers do not acknowledge it. Then waits like flush() for the rest of `timeout`. Fails
-    /// if a message is still pending, or has failed and no call of flush() has returned that.
-    /// Broadcasts fail at once if there are no peers. Concurrent and repeated calls wait for the
-    /// same leave. To rejoin afterward, create a new Cluster.
+    /// Leaves the cluster gracefully, and hands the application state to up to three peers. Blocks
+    /// until the leave message has reached its retransmit limit; peers do not acknowledge it. Then
+    /// waits like flush() for the rest of `timeout`. Fails if:
+    /// - a message has failed, and no call of flush() has returned that;
+    /// - a send is still pending, or a broadcast was never transmitted, as when there are no peers;
+    /// - state from setState() or Channel::publish() reached no peer, although one was listed.
     ///
-    /// Call dispatch() afterward to handle the messages that have arrived in the meantime.
+    /// Messages that a Channel relays never count, and neither do published ones once a peer has
+    /// the state. Concurrent and repeated calls wait for the same leave. To rejoin afterward,
+    /// create a new Cluster.
+    ///
+    /// When the call returns, the node refuses new TCP connections. Call dispatch() afterward, or
+    /// let run() return, to handle every message that has arrived until then.
     OperationResult leave(std::chrono::nanoseconds timeout = std::chrono::seconds(5));
 
-    /// Blocks and dispatches handlers on the calling thread until stop() is called.
+    /// Blocks and dispatches handlers on the calling thread until stop() is called. After leave(),
+    /// it handles the remaining messages before it returns.
     void run();
     /// Makes the current or next call of run() return. Async-signal-safe.
     void stop();
     /// Waits up to `timeout` for events, then runs the pending handlers and callbacks on the
     /// calling thread. Does not wait by default. Returns true if there were any events.
+    ///
+    /// The first call after leave() also handles the TCP messages that are still arriving or that
+    /// wait for room in the queue. A silent connection delays it by at most Config::tcpTimeout.
     bool dispatch(std::chrono::nanoseconds timeout = {});
     /// Returns a file descriptor that is readable while events are pending. Watch it with epoll,
     /// Asio, Qt or another event loop, and call dispatch() when it is readable. Do not read or
@@ -498,6 +511,7 @@ public:
     Timer every(std::chrono::nanoseconds interval, std::function<void()> work);
 
 private:
+    friend class Channel;
     struct Impl;
     explicit Cluster(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;

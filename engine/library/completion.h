@@ -12,7 +12,8 @@ namespace swimscope::library {
 /// End of a wait on one of the application's threads.
 using Deadline = std::chrono::steady_clock::time_point;
 
-/// Receives the final result of an operation, on the background thread.
+/// Receives the final result of an operation, on the background thread. Only a broadcast also
+/// reports its progress; see UserBroadcasts.
 using CompletionCallback = std::function<void(const swim::CommandResult&)>;
 
 inline swim::CommandResult makeSuccess(base::LocalizedText text) {

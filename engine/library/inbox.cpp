@@ -53,6 +53,11 @@ bool isTcpMessage(const Inbox::Item& item) {
     return message != nullptr && message->via == swim::MessageTransport::Stream;
 }
 
+bool isNotice(const Inbox::Item& item) {
+    const auto* failure = std::get_if<FailedMessage>(&item);
+    return std::holds_alternative<Notice>(item) || (failure != nullptr && !failure->callback);
+}
+
 }  // namespace
 
 Inbox::Inbox() : m_mergeThreshold(kMaxQueuedChanges) {}
@@ -104,14 +109,19 @@ void Inbox::putLocked(Item item) {
     }
 }
 
+std::optional<Notice> Inbox::takeDropNotice() {
+    const std::lock_guard lock(m_mutex);
+    if (m_dropped == 0) {
+        return std::nullopt;
+    }
+    return Notice{NoticeLevel::Warning,
+                  std::to_string(std::exchange(m_dropped, 0)) +
+                      " UDP messages, states or other events were dropped because the application "
+                      "did not dispatch them in time"};
+}
+
 std::optional<Inbox::Item> Inbox::next() {
     const std::lock_guard lock(m_mutex);
-    if (const std::uint64_t dropped = std::exchange(m_dropped, 0); dropped > 0) {
-        return Notice{NoticeLevel::Warning, std::to_string(dropped) +
-                                                " UDP messages, states or other events were "
-                                                "dropped because the application did not "
-                                                "dispatch them in time"};
-    }
     if (empty()) {
         return std::nullopt;
     }
@@ -156,7 +166,7 @@ bool Inbox::hasCapacityFor(const Item& item) {
         const Usage& usage = findUsage(item);
         return usage.messages < kMaxQueuedMessages && usage.bytes + *size <= kMaxQueuedBytes;
     }
-    return !std::holds_alternative<Notice>(item) || m_notices < kMaxQueuedNotices;
+    return !isNotice(item) || m_notices < kMaxQueuedNotices;
 }
 
 void Inbox::updateCounters(const Item& item, bool isAdded) {
@@ -169,7 +179,7 @@ void Inbox::updateCounters(const Item& item, bool isAdded) {
         change(usage.bytes, *size);
     }
     change(m_changes, std::holds_alternative<MemberChange>(item));
-    change(m_notices, std::holds_alternative<Notice>(item));
+    change(m_notices, isNotice(item));
     change(m_joinStates, std::holds_alternative<JoinStatus>(item));
 }
 

@@ -50,6 +50,12 @@ struct Notice {
     std::string text;
 };
 
+/// The failure of a message. It goes to `callback`, or else to Config::onNotice.
+struct FailedMessage {
+    Cluster::Callback callback;
+    OperationResult result;
+};
+
 /// Thread-safe queue of events for the application, with an eventfd that signals pending items.
 /// Each class of items has its own bound (see limits.h), so none can displace another:
 /// - TCP messages are never dropped. The producer must pause them while hasRoomForTcpMessage() is
@@ -62,7 +68,7 @@ class Inbox {
 public:
     using Work = std::function<void()>;
     using Item = std::variant<MemberChange, swim::MessageReceived, RemoteState, CompletedPing,
-                              swim::NodeNameConflict, JoinStatus, Notice, Work>;
+                              swim::NodeNameConflict, JoinStatus, Notice, FailedMessage, Work>;
 
     Inbox();
 
@@ -73,6 +79,8 @@ public:
     void put(swim::NodeJoinBatch arrived);
     /// Removes and returns the oldest item, or nullopt if the queue is empty.
     std::optional<Item> next();
+    /// Returns a notice about the items that were dropped since the last call, if there are any.
+    std::optional<Notice> takeDropNotice();
     std::size_t size() const;
     /// Returns false while the TCP messages are at their limit.
     bool hasRoomForTcpMessage() const;

@@ -42,6 +42,10 @@ inline constexpr base::Duration kSeedBackoffMin = std::chrono::seconds(1);
 inline constexpr base::Duration kSeedBackoffMax = std::chrono::seconds(8);
 /// Time for which a Channel collects changes before it reads the application's state.
 inline constexpr std::chrono::milliseconds kStateRefreshDelay{100};
+/// Time for which the destructor of Cluster waits for pending messages.
+inline constexpr std::chrono::seconds kShutdownTimeout{10};
+/// Interval at which dispatch() checks, after a leave, whether the last connection has ended.
+inline constexpr std::chrono::milliseconds kLastMessagePollInterval{10};
 /// Minimum interval between two notices about the same kind of peer problem.
 inline constexpr base::Duration kWarningInterval = std::chrono::seconds(10);
 

@@ -167,16 +167,47 @@ std::size_t MemberThread::broadcastLimit() {
     return invokeBlocking([this] { return m_node->payloadLimits().broadcast; });
 }
 
-std::shared_future<void> MemberThread::leave() {
+MemberThread::Departure MemberThread::leave() {
     return invokeBlocking([this] {
-        if (!m_node->hasLeft()) {
-            m_leftMember = m_node->find(name());
-            m_leftMember->state = swim::State::Left;
-            // The command has no timeout, because each caller applies its own.
-            submit(swim::Leave{/*timeout=*/{}, swim::kAnnouncementPushPulls},
-                   [this](const swim::CommandResult&) { m_leaveEnded.set_value(); });
+        if (m_node->hasLeft()) {
+            return m_departure;
         }
-        return m_leave;
+        m_isShuttingDown = true;
+        m_leftMember = m_node->find(name());
+        m_leftMember->state = swim::State::Left;
+        const auto announced = std::make_shared<std::promise<void>>();
+        m_departure = {announced->get_future(), m_handover.emplace().get_future()};
+        if (!hasLivePeer(*m_node)) {
+            endHandover(Handover::NoPeerListed);
+        }
+        // The command has no timeout, because each caller applies its own.
+        submit(swim::Leave{/*timeout=*/{}, swim::kAnnouncementPushPulls},
+               [announced](const swim::CommandResult&) { announced->set_value(); });
+        return m_departure;
+    });
+}
+
+void MemberThread::endHandover(Handover result) {
+    if (m_handover) {
+        m_handover->set_value(result);
+        m_handover.reset();
+    }
+}
+
+void MemberThread::stopListening() {
+    invokeBlocking([this] {
+        m_isShuttingDown = true;
+        m_driver->stopListening();
+        m_driver->flush();
+    });
+}
+
+bool MemberThread::isReceiving() {
+    return invokeBlocking([this] {
+        // A paused message can outlive its connection. It waits for room, and then for a timer that
+        // is already due.
+        const bool isTimerDue = m_node->deadline().value_or(base::Instant::max()) <= m_loop.now();
+        return m_driver->isReceiving() || !m_inbox.hasRoomForTcpMessage() || isTimerDue;
     });
 }
 
@@ -362,10 +393,13 @@ void MemberThread::drain() {
     } while (!events.empty());
     m_joiner->update();
     m_delegate.hasPeers = hasLivePeer(*m_node);
-    if (m_node->hasLeft() && !m_delegate.hasPeers && !m_delegate.queue.empty()) {
-        m_delegate.queue.failAll(
+    if (m_isShuttingDown && !m_delegate.hasPeers && !m_delegate.queue.empty()) {
+        m_delegate.queue.finishAll(
             makeFailure(base::ErrorCode::HasLeft,
-                        "Cannot broadcast: the local node has left and has no peers"));
+                        "Cannot broadcast: the local node is shutting down and has no peers"));
+    }
+    if (m_driver->isIdle()) {
+        endHandover(Handover::NoPeerReached);
     }
     m_node->setMessagesPaused(!m_inbox.hasRoomForTcpMessage());
     m_delegate.transmitLimit =
@@ -446,6 +480,10 @@ void MemberThread::handleAck(const swim::ProbeAnswered& ack) {
 }
 
 void MemberThread::handlePushPull(const swim::PushPullDone& pushPull) {
+    // The peer responds only after it has read the whole request. A join may have begun earlier.
+    if (pushPull.initiated && !pushPull.join) {
+        endHandover(Handover::Delivered);
+    }
     std::string state = std::exchange(m_delegate.remoteState, {});
     if (m_config.onRemoteState && !state.empty()) {
         m_inbox.put(RemoteState{std::move(state), pushPull.join});

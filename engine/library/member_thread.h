@@ -28,6 +28,8 @@
 namespace swimscope::library {
 
 enum class KeyChange : std::uint8_t { Add, Use, Remove };
+/// Result of the push/pulls that a leave starts.
+enum class Handover : std::uint8_t { Delivered, NoPeerListed, NoPeerReached };
 
 /// Runs a swim::Node on a background thread. Queues the events that the application has handlers
 /// for. The public methods are meant to be called from other threads.
@@ -44,6 +46,14 @@ public:
         base::Duration interval;
         std::function<void()> work;
         std::shared_ptr<const std::atomic<bool>> isCanceled;
+    };
+    /// The two results of a leave.
+    struct Departure {
+        /// Ready when the leave message has reached its retransmit limit.
+        std::shared_future<void> announcement;
+        /// Ready when a peer has received the state, or when no push/pull remains that could
+        /// deliver it.
+        std::shared_future<Handover> handover;
     };
 
     /// Binds the sockets and starts the thread. `inbox` must outlive the returned object.
@@ -62,8 +72,13 @@ public:
     unsigned healthScore();
     Metrics metrics();
     std::size_t broadcastLimit();
-    /// Starts the leave unless it has been started. The future is ready when the leave has ended.
-    std::shared_future<void> leave();
+    /// Starts the leave unless it has been started.
+    Departure leave();
+    /// Refuses new TCP connections. From then on, as during a leave, broadcasts do not wait for a
+    /// peer to appear.
+    void stopListening();
+    /// Returns false after stopListening(), once every TCP message has been put in the inbox.
+    bool isReceiving();
     /// Calls `done` on the background thread.
     void join(std::vector<std::string> seeds, Cluster::Callback done);
     /// Like Joiner::waitForJoin(), but after all earlier calls of join() and leave() have begun.
@@ -87,9 +102,11 @@ private:
     /// Runs `function` on the background thread and waits for its result.
     template <typename Function>
     auto invokeBlocking(Function function) {
-        std::promise<decltype(function())> promise;
-        m_loop.post([&] { promise.set_value(function()); });
-        return promise.get_future().get();
+        std::packaged_task<decltype(function())()> task(std::move(function));
+        auto result = task.get_future();
+        // The shared pointer keeps the task alive until it has returned.
+        m_loop.post([shared = std::make_shared<decltype(task)>(std::move(task))] { (*shared)(); });
+        return result.get();
     }
 
     // The following methods run on the background thread.
@@ -98,6 +115,7 @@ private:
     void submitKeys(KeyChange change, std::vector<base::Bytes> keys,
                     const CompletionCallback& done);
     void drain();
+    void endHandover(Handover result);
     void startSends();
     /// Called after a failed message. A dead member is dialed as in memberlist, because it may be
     /// running, but its backlog must not wait for one timeout per message.
@@ -126,8 +144,10 @@ private:
     /// The local node's entry since the leave. The member list reaps it after some time.
     std::optional<swim::Member> m_leftMember;
     NoticeFormatter m_notices;
-    std::promise<void> m_leaveEnded;
-    const std::shared_future<void> m_leave = m_leaveEnded.get_future();
+    bool m_isShuttingDown = false;
+    Departure m_departure;
+    /// Set while the handover is in progress.
+    std::optional<std::promise<Handover>> m_handover;
     std::thread m_thread;
 };
 

@@ -79,6 +79,10 @@ bool isRateLimited(const swim::Event& event) {
 
 }  // namespace
 
+std::string formatMessageCount(std::size_t count) {
+    return count == 1 ? "1 message" : std::to_string(count) + " messages";
+}
+
 std::optional<Notice> NoticeFormatter::format(base::Instant now, const swim::Event& event) {
     if (isRateLimited(event)) {
         base::Instant& suppressUntil = m_suppressUntil[event.index()];

@@ -3,11 +3,15 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <string>
 
 #include "engine/library/inbox.h"
 #include "engine/swim/event.h"
 
 namespace swimscope::library {
+
+/// Returns "1 message" or "N messages".
+std::string formatMessageCount(std::size_t count);
 
 /// Converts the node's events to the lines that memberlist would log. Not thread-safe.
 class NoticeFormatter {

@@ -14,8 +14,9 @@ namespace swimscope::library {
 /// The application's broadcasts. As in memberlist, they have their own queue and get the space that
 /// membership updates leave in a packet. A backlog therefore never delays a refutation or a leave.
 ///
-/// Each callback is invoked once: with success at the retransmit limit or on replacement, and with
-/// a failure otherwise. A callback must not call this object.
+/// Each callback receives one final result: success at the retransmit limit or on replacement, and
+/// a failure otherwise. The first transmission precedes it as a result that is not final. A
+/// callback must not call this object.
 class UserBroadcasts {
 public:
     /// Queues `bytes`, replacing the broadcast with the same `name` unless that is empty.
@@ -23,8 +24,8 @@ public:
     /// Implements swim::Delegate::broadcasts().
     void take(std::size_t overhead, std::size_t limit, std::uint32_t transmitLimit,
               std::vector<base::Bytes>& out);
-    /// Removes all broadcasts, and completes them with `failure`.
-    void failAll(const swim::CommandResult& failure);
+    /// Removes all broadcasts. Those that were never transmitted complete with `failure`.
+    void finishAll(const swim::CommandResult& failure);
     std::size_t size() const { return m_queue.size(); }
     bool empty() const { return m_queue.empty(); }
 
@@ -35,8 +36,11 @@ private:
         CompletionCallback done;
     };
 
-    /// Reports `result` for each broadcast that has left the queue since the last call.
-    void completeFinished(const swim::CommandResult& result);
+    /// Reports the progress since the last call. A broadcast that has left the queue completes with
+    /// `ifTransmitted` or `otherwise`.
+    void reportProgress(const swim::CommandResult& ifTransmitted,
+                        const swim::CommandResult& otherwise);
+    void reportProgress(const swim::CommandResult& result) { reportProgress(result, result); }
 
     swim::BroadcastQueue m_queue;
     /// Indexed by subject. The ticket of a broadcast is its subject plus one.

@@ -6,6 +6,8 @@ import signal
 from support.harness import TIMEOUT, Case, Process, built, in_default_suite, wait_until
 from support.peers import PORT, GoPeer, SerfAgent
 
+EXIT_MEMBER_KEY = "MDEyMzQ1Njc4OWFiY2RlZg=="
+
 
 class Example(Process):
     """Runs one of the example programs as a node."""
@@ -200,6 +202,30 @@ class LibraryTest(Case):
         self.assertEqual(local.seen(lambda line: "suspect" in line or "refute" in line), [])
         self.assertEqual(peer.seen(lambda entry: "suspect" in str(entry).lower()), [])
         self.record(f"{len(sent_by_local)} sent to Go, {len(sent_by_go)} sent by Go")
+
+    @in_default_suite
+    def test_messages_are_sent_or_reported_after_main_has_returned(self):
+        peer = GoPeer("go", self.network.address(), timing="lan", burst=True, key=EXIT_MEMBER_KEY)
+        local = Example("exit_member", "local", self.network.address(), peer.address)
+        local.write_line("send go 500")
+        self.assertEqual(local.wait_exit(), 0)
+        local.wait_line("Connection refused")
+        wait_until(lambda: len(peer.events("message")) == 500, "every message")
+        self.assertEqual(len(local.seen(lambda line: line.startswith("swimscope: "))), 1)
+
+    @in_default_suite
+    def test_shutdown_handles_every_message_that_go_reports_as_sent(self):
+        peer = GoPeer("go", self.network.address(), timing="lan", burst=True, key=EXIT_MEMBER_KEY)
+        local = Example("exit_member", "local", self.network.address(), peer.address)
+        peer.wait_event("join", node="local")
+        # The handlers' queue has room for 68 of these messages, and the burst outlasts the leave.
+        peer.write_line("burst local " + ",".join(["1000003"] * 400))
+        wait_until(lambda: len(peer.events("sent", ok=True)) >= 150, "a backlog")
+        local.write_line("leave")
+        local.wait_line("done")
+        peer.wait_event("done")
+        sent = {f"received {event['index']}" for event in peer.events("sent", ok=True)}
+        self.assertEqual(set(local.seen(lambda line: line != "done")), sent)
 
     def test_serf_agent_accepts_the_node_and_detects_its_exit(self):
         agent = SerfAgent("serf", self.network.address())

@@ -24,7 +24,7 @@ foreach(example hello key_value custom_loop custom_transport)
     -DFROM=${PROJECT_SOURCE_DIR}/engine/library/examples/${example} -DTO=${examples}/${example}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 endforeach()
-foreach(program serf_member stress_member)
+foreach(program exit_member serf_member stress_member)
   add_step(${program} installed_library example_programs ${CMAKE_COMMAND} ${project}
     -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/${program} -DTO=${examples}/${program}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})

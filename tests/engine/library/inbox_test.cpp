@@ -88,10 +88,9 @@ TEST(Inbox, CountsDroppedMessages) {
         inbox.put(swim::MessageReceived{{}, swim::MessageTransport::Packet, large});
     }
     EXPECT_EQ(inbox.size(), 4u);
-    const auto first = inbox.next();
-    ASSERT_TRUE(first);
-    const auto* notice = std::get_if<Notice>(&*first);
-    ASSERT_NE(notice, nullptr);
+    const auto notice = inbox.takeDropNotice();
+    ASSERT_TRUE(notice);
+    EXPECT_FALSE(inbox.takeDropNotice());
     EXPECT_EQ(notice->text.find("3 UDP messages"), 0u) << notice->text;
     EXPECT_TRUE(inbox.hasRoomForTcpMessage());
     // Taking a message frees capacity for another.
@@ -127,7 +126,8 @@ TEST(Inbox, BoundsStatesAcksAndConflicts) {
             inbox.put(item);
         }
         EXPECT_EQ(inbox.size(), capacity);
-        EXPECT_TRUE(drainAsText(inbox).at(0).starts_with("2 UDP messages"));
+        EXPECT_TRUE(inbox.takeDropNotice().value().text.starts_with("2 UDP messages"));
+        drainAsText(inbox);
         inbox.put(item);
         EXPECT_EQ(inbox.size(), 1u);
     };
