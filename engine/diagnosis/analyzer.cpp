@@ -14,6 +14,7 @@
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/state/observation_store.h"
 #include "engine/diagnosis/status/formatting.h"
+#include "engine/diagnosis/status/udp_testing.h"
 #include "engine/diagnosis/summary/coverage.h"
 #include "engine/diagnosis/summary/headline.h"
 #include "engine/poller/fetch/view_budget.h"
@@ -160,6 +161,9 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
             addAddressEvidence(snapshot, finding);
         }
         addHistoryEvidence(snapshot, finding);
+        if (store.isUdpWithheld && needsUdpToDecide(finding.candidates)) {
+            finding.advice = appendUdpTestOffer(finding.advice);
+        }
         if (finding.since == base::Instant{}) {
             finding.since = now;
         }
@@ -365,7 +369,7 @@ void Analyzer::Impl::completeStatus(const ClusterSnapshot& snapshot, ClusterStat
     const base::Instant now = snapshot.now();
     next.at = now;
     next.isPaused = store.isPaused;
-    next.arePingsStopped = store.arePingsStopped;
+    next.isUdpWithheld = store.isUdpWithheld;
     next.members = store.tracker.members();
     next.counts = store.tracker.memberIndex().counts;
     next.findings = findingTracker.findings();
@@ -540,22 +544,6 @@ bool Analyzer::checkInvariants() const {
 
 bool Analyzer::isUdpUnavailable() const {
     return m_impl->store.reachability.isUdpUnavailable();
-}
-
-bool Analyzer::hasNodeThatAcksOnlyPeers() const {
-    const ObservationStore& store = m_impl->store;
-    for (const auto& [name, reach] : store.reachability.all()) {
-        const std::optional<base::Instant> since = reach.tcpOnlySince();
-        if (!since || !reach.isTcpOnly()) {
-            continue;
-        }
-        for (const auto& [ends, link] : store.links.all()) {
-            if (ends.second == name && link.lastSuccess() > *since) {
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 base::Duration Analyzer::probeTimeout() const {

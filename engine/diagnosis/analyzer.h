@@ -59,8 +59,6 @@ public:
     bool isRegisteredInstance(const poller::MemberView& view) const;
     /// Returns true if nodes respond over TCP but none acks this host's UDP pings.
     bool isUdpUnavailable() const;
-    /// Returns true if a node responds to this host only over TCP, but acks the pings of a peer.
-    bool hasNodeThatAcksOnlyPeers() const;
     /// Returns the median of the measured probe timeouts, or that of the LAN preset.
     base::Duration probeTimeout() const;
     /// Returns true if the invariants of FindingTracker hold.

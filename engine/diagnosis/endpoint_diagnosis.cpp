@@ -5,6 +5,7 @@
 #include "engine/diagnosis/evidence/endpoint_observations.h"
 #include "engine/diagnosis/rules/endpoint_format.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/status/udp_testing.h"
 
 namespace swimscope::diagnosis {
 
@@ -64,20 +65,41 @@ Phrase formatCoverage(const poller::EndpointCheckResult& check) {
         check.find(poller::CheckKind::AdvertisedPing)) {
         checked.push_back(phrase("advertised address"));
     }
-    return phrase(
-        "No action is needed. Checked: {0}. The other nodes and the links between nodes were not "
-        "checked.",
-        formatList(std::move(checked)));
+    const Phrase coverage =
+        phrase("Checked: {0}. The other nodes and the links between nodes were not checked.",
+               formatList(std::move(checked)));
+    return check.hasTestedUdp() ? phrase("No action is needed. {0}", coverage) : coverage;
 }
 
 EndpointMessage describeHealthy(const poller::EndpointCheckResult& check) {
     const std::string nodeName = poller::lookUpName(check).name;
     Phrase rows = base::counted(check.rows, "{0} node", "{0} nodes");
+    if (!check.hasTestedUdp()) {
+        return {
+            nodeName.empty()
+                ? phrase("The node at {0} responds over TCP and lists {1}. UDP was not checked.",
+                         check.address.toString(), rows)
+                : phrase("{0} at {1} responds over TCP and lists {2}. UDP was not checked.",
+                         quoteUntrusted(nodeName), check.address.toString(), rows),
+            formatCoverage(check), &check.first()};
+    }
     return {nodeName.empty() ? phrase("The node at {0} responds over TCP and UDP and lists {1}.",
                                       check.address.toString(), rows)
                              : phrase("{0} at {1} responds over TCP and UDP and lists {2}.",
                                       quoteUntrusted(nodeName), check.address.toString(), rows),
             formatCoverage(check), &check.first()};
+}
+
+/// Returns true if the check has sent no UDP, and an ack or its absence could change the result.
+bool needsUdpTest(const poller::EndpointCheckResult& check, const EndpointDiagnosis& finding) {
+    if (check.hasTestedUdp()) {
+        return false;
+    }
+    // A firewall may block only TCP. That is too unlikely to mention after each mistyped address.
+    const bool mayBlockTcp =
+        check.scope == poller::CheckScope::Node &&
+        (finding.cause == CauseCode::NothingListens || finding.cause == CauseCode::NoRoute);
+    return finding.isHealthy() || mayBlockTcp || needsUdpToDecide(finding.candidates);
 }
 
 }  // namespace
@@ -108,7 +130,8 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
         response != nullptr && response->reply != poller::CheckReply::MemberList) {
         finding.bytes = response->bytes;
     }
-    finding.advice = message.advice;
+    finding.advice =
+        needsUdpTest(check, finding) ? appendUdpTestOffer(message.advice) : message.advice;
     finding.inbound = inboundStatus(check);
     finding.joinAdvice = formatJoinAdvice(finding.inbound);
     if (const auto restriction = products.describeJoinRestriction(check.memberList);

@@ -196,15 +196,14 @@ struct FeedBuilder::Visitor {
     void publishPingResults(const base::Bytes& ackPayload = {}) {
         for (diagnosis::PingResult& result : builder.m_pings.takeResults(now)) {
             Ping ping{Ping::Kind::Result, std::move(result)};
-            if (ping.result.rtt) {
+            if (ping.result.rtt && !ping.result.viaTcp) {
                 ping.ackPayload = ackPayload;
             }
             publish(Measurement(std::move(ping)));
         }
     }
 
-    void addUdpPing(const std::optional<diagnosis::PingResult>& report,
-                    const base::Bytes& payload) {
+    void addPing(const std::optional<diagnosis::PingResult>& report, const base::Bytes& payload) {
         if (!report) {
             return;
         }
@@ -216,8 +215,8 @@ struct FeedBuilder::Visitor {
     }
 
     void operator()(poller::PingCompleted& ping) {
-        addUdpPing(diagnosis::readPing(now, ping), ping.payload);
-        if (ping.viaTcp) {
+        addPing(diagnosis::readPing(now, ping), ping.payload);
+        if (ping.viaTcp && !ping.isTcpSample) {
             const auto outcome =
                 ping.rtt ? diagnosis::PingOutcome::Acked : diagnosis::PingOutcome::Lost;
             publish(Measurement(Ping{Ping::Kind::Tcp, {ping.node, now, outcome, ping.rtt}}));
@@ -225,7 +224,7 @@ struct FeedBuilder::Visitor {
     }
 
     void operator()(swim::ProbeAnswered& answer) {
-        addUdpPing(diagnosis::readPing(now, answer), answer.payload);
+        addPing(diagnosis::readPing(now, answer), answer.payload);
         if (answer.kind == swim::ProbeKind::Stream) {
             publish(Measurement(
                 Ping{Ping::Kind::Tcp, {answer.node, now, diagnosis::PingOutcome::Acked}}));
@@ -233,7 +232,7 @@ struct FeedBuilder::Visitor {
     }
 
     void operator()(swim::ProbeFailed& failure) {
-        addUdpPing(diagnosis::readPing(now, swim::Event(failure)), {});
+        addPing(diagnosis::readPing(now, swim::Event(failure)), {});
     }
 };
 

@@ -17,12 +17,14 @@ namespace swimscope::events {
 /// A ping from this host, by the poller or the local node.
 struct Ping {
     enum class Kind : std::uint8_t {
-        /// The only result of a UDP ping. Statistics and charts count no other kind. A loss
+        /// The only result of a UDP ping or a TCP sample. Statistics and charts count no other
+        /// kind. A loss
         /// follows its timeout by poller::kLateAckTime, and has the time of that timeout.
         Result,
-        /// A UDP ping has just timed out. Its Result follows.
+        /// Such a ping has just timed out. Its Result follows.
         Timeout,
-        /// The outcome is Acked or Lost. An ack can lack its RTT.
+        /// A TCP ping after a failed poll or probe. The outcome is Acked or Lost. An ack can lack
+        /// its RTT.
         Tcp,
     };
 

@@ -13,7 +13,8 @@ struct CliWording {
     /// The whole template of a base::Phrase, which is its key, as in a translation. The lint checks
     /// that the template exists and that `to` has the same placeholders.
     std::string_view from;
-    /// The CLI's text. Each "--option" in it is replaced with the running command's option name.
+    /// The CLI's text. Each "--option" in it is replaced with the running command's option name,
+    /// unless the text quotes a whole command line.
     std::string_view to;
     /// True if `to` names a console command or one of its options.
     bool needsConsole = false;
@@ -140,14 +141,9 @@ constexpr CliWording kCliWordings[] = {
      "node is meant to run alone, set the expected nodes to 1.",
      "Check the node's join addresses, and give Swimscope the address of a second node. If the "
      "node is meant to run alone, set --expect to 1."},
-    {"Swimscope stopped its UDP probes, because their acks do not arrive. Acks carry this "
-     "program's broadcasts, which are then lost. Resume the pings to test UDP again.",
-     "Swimscope stopped its UDP probes, because their acks do not arrive. Acks carry this "
-     "program's broadcasts, which are then lost. Set --always-ping to test UDP again."},
-    {"Swimscope stopped its routine pings, because nodes could otherwise miss broadcasts. RTT and "
-     "UDP are not measured unless the pings are resumed.",
-     "Swimscope stopped its routine pings, because nodes could otherwise miss broadcasts. RTT and "
-     "UDP are not measured without --always-ping."},
+    {"Run the UDP test.", "Run \"test-udp\".", kConsole},
+    {"Run the UDP test.", "Run again with --test-udp."},
+    {"Run the UDP test.", "Run \"swimscope-node status ADDRESS --test-udp\"."},
     {"The kernel dropped {0} incoming UDP packets.",
      "The kernel dropped {0} incoming UDP packets. Run \"health\" for the current count.",
      kConsole},
@@ -243,6 +239,9 @@ constexpr CliWording kCliWordings[] = {
 
 /// Replaces each option in `text` with the command's name for it. Returns nullopt if there is none.
 std::optional<std::string> renameOptions(std::string_view text, const Vocabulary& vocabulary) {
+    if (text.contains("\"swimscope-node ")) {
+        return std::string(text);
+    }
     std::string renamed;
     for (std::size_t at = text.find("--"); at != text.npos; at = text.find("--")) {
         const std::size_t end = text.find_first_not_of("-abcdefghijklmnopqrstuvwxyz", at);

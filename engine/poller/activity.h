@@ -123,8 +123,8 @@ struct PollerContext {
     std::map<std::pair<std::string, std::uint16_t>, std::vector<base::Endpoint>> resolvedHosts;
     /// The members of Poller::pingFirst() that have not been pinged yet.
     std::deque<std::string> priorityTargets;
-    /// See Poller::setPingsAfterFailedPolls().
-    bool pingsAfterFailedPolls = true;
+    /// See Poller::setUdpAllowed().
+    bool isUdpAllowed = true;
     /// Activities wait for TrafficBudget::availableAt() before they start a request.
     TrafficBudget budget{options.bytesPerSecond};
     /// Bytes of the user's messages that await sending. They are not charged to the budget, because

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -45,9 +46,12 @@ struct PollMembers {
 };
 /// Pings the known members in turn to collect piggybacked gossip, at a total rate of `perSecond` (0
 /// selects the default from PollerOptions). A negative rate or StopPolling ends sampling. May be
-/// sent before any member is known.
+/// sent before any member is known. While Poller::setUdpAllowed() is false, the pings use TCP,
+/// whose acks carry no gossip, and their rate is at most PollerOptions::tcpSamplesPerSecond.
 struct SampleGossip {
     double perSecond = 0;
+    /// Uses UDP regardless of Poller::setUdpAllowed().
+    bool requiresUdp = false;
 };
 /// Requests an indirect probe between every pair of live members and reports completion when all
 /// pairs are done.
@@ -83,6 +87,9 @@ struct CheckEndpoint {
     /// The six version bytes that the local node would advertise. Empty if no join is planned.
     base::Bytes versions = {};
     CheckScope scope = CheckScope::Connection;
+    /// Whether the check may send UDP to any program. Unset follows Poller::setUdpAllowed().
+    /// Otherwise it sends UDP only if PollerOptions::relaysBroadcasts accepts the node's response.
+    std::optional<bool> allowsUdp = std::nullopt;
 };
 /// Sends an application-level query, such as a Serf query, to one member. A user message counts as
 /// the response if it comes from that member, starts with `responseType` and arrives within

@@ -138,6 +138,9 @@ struct PingCompleted {
     std::optional<io::Failure> failure = {};
     /// True if the ping was already reported as timed out. This event corrects that result.
     bool isLate = false;
+    /// True for a TCP ping that measures the RTT in place of a UDP ping. The other TCP pings test a
+    /// node that has failed a poll.
+    bool isTcpSample = false;
 };
 
 /// Result of an indirect probe from one member to another.

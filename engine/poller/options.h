@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -12,6 +13,8 @@
 #include "engine/wire/cipher.h"
 
 namespace swimscope::poller {
+
+struct MemberView;
 
 /// Poller settings, mainly limits on the load placed on the cluster and this host. Rates are upper
 /// bounds.
@@ -49,6 +52,9 @@ struct PollerOptions {
     /// retransmissions.
     double samplesPerSecond = 4;
     double maxSamplesPerSecond = 50;
+    /// Maximum rate of those pings over TCP. memberlist logs a debug line for each connection. With
+    /// the two connections of a poll every five seconds, the total is one per second.
+    double tcpSamplesPerSecond = 0.6;
     /// Minimum time between two such pings to a member, unless an ack was missed recently.
     base::Duration sampleSpacing = std::chrono::seconds(2);
     /// Maximum indirect probe requests per second, per helper and in total.
@@ -58,6 +64,8 @@ struct PollerOptions {
     double linkSamplesPerSecond = 1;
     /// Replaces `linksPerHelper` for SampleLinks and ScanLinks, whose probes come in short bursts.
     double scanLinksPerHelper = 5;
+    /// Returns true if the response shows a program whose nodes relay broadcasts. May be empty.
+    std::function<bool(const MemberView&)> relaysBroadcasts;
     /// Decides which addresses are contacted. If null, the poller uses a policy without seeds.
     std::shared_ptr<io::ContactPolicy> contacts;
     wire::NonceSource nonceSource = wire::NonceSource::Secure;

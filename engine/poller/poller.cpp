@@ -23,10 +23,11 @@ void Poller::Impl::createActivities() {
     activities.push_back(std::make_unique<AppQueryActivity>(context));
     activities.push_back(std::make_unique<GossipSampler>(context));
     activities.push_back(std::make_unique<ConnectivityActivity>(context));
-    activities.push_back(std::make_unique<LinkSampler>(context));
-    activities.push_back(std::make_unique<ReverseProbeActivity>(context));
-    activities.push_back(std::make_unique<PathActivity>(context));
-    pathActivity = activities.back().get();
+    udpActivities = {
+        activities.emplace_back(std::make_unique<LinkSampler>(context)).get(),
+        activities.emplace_back(std::make_unique<ReverseProbeActivity>(context)).get(),
+        activities.emplace_back(std::make_unique<PathActivity>(context)).get(),
+    };
     activities.push_back(std::make_unique<MessageActivity>(context));
 }
 
@@ -125,9 +126,6 @@ void Poller::Impl::handleAck(const wire::Ack& ack) {
 }
 
 void Poller::Impl::handleGossip(wire::MessageType type, base::BytesView body) {
-    if (type == wire::MessageType::User) {
-        ++userMessageCount;
-    }
     const bool isPlaintext = context.peerSecurity.respondsInPlaintext(sender);
     if (isPlaintext && context.peerSecurity.isPlaintextRestricted()) {
         return;
@@ -217,10 +215,12 @@ void Poller::pingFirst(base::Instant now, const std::vector<std::string>& names)
     expire(now);
 }
 
-void Poller::setPingsAfterFailedPolls(bool isEnabled) {
-    m_impl->context.pingsAfterFailedPolls = isEnabled;
-    if (!isEnabled) {
-        m_impl->pathActivity->stop(m_impl->context.now());
+void Poller::setUdpAllowed(bool isAllowed) {
+    const bool wasAllowed = std::exchange(m_impl->context.isUdpAllowed, isAllowed);
+    if (wasAllowed && !isAllowed) {
+        for (Activity* activity : m_impl->udpActivities) {
+            activity->stop(m_impl->context.now());
+        }
     }
 }
 
@@ -249,10 +249,6 @@ void Poller::setGossipCapture(bool enabled) {
 void Poller::takeGossip(std::vector<GossipMessage>& out) {
     out.clear();
     out.swap(m_impl->gossip);
-}
-
-std::size_t Poller::takeUserMessageCount() {
-    return std::exchange(m_impl->userMessageCount, 0);
 }
 
 io::ContactPolicy& Poller::contacts() {

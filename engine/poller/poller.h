@@ -64,9 +64,10 @@ public:
     /// previous list. The pings take the place of those of SampleGossip. Without that command, they
     /// have the rate PollerOptions::samplesPerSecond. StopPolling clears the list.
     void pingFirst(base::Instant now, const std::vector<std::string>& names);
-    /// Sets whether a node that fails a poll is pinged over UDP, by the poll and by a check with
-    /// CheckScope::Protocol. Enabled by default. False also cancels the running ping series.
-    void setPingsAfterFailedPolls(bool isEnabled);
+    /// Sets whether polls, endpoint checks and SampleGossip may use UDP (default: true). Without
+    /// UDP, the RTT is measured over TCP. False also stops the running ping series, link samples
+    /// and reverse probes. A command whose purpose is to send UDP still does so.
+    void setUdpAllowed(bool isAllowed);
     /// Updates the addresses at which members can ping this host.
     void setLocalAddresses(const base::Endpoint& self, std::optional<base::Endpoint> other);
     /// Registers the local node. Poll rounds call `read` instead of connecting to `address`. `read`
@@ -80,9 +81,6 @@ public:
     void setGossipCapture(bool enabled);
     /// Moves the gossip buffered since the last call into `out`.
     void takeGossip(std::vector<GossipMessage>& out);
-    /// Returns the number of user messages that have arrived over UDP since the last call. It
-    /// includes plaintext messages that were ignored, because their senders have used them up too.
-    std::size_t takeUserMessageCount();
     Counters counters() const;
     io::ContactPolicy& contacts();
 

@@ -46,15 +46,14 @@ struct Poller::Impl final : wire::PacketSink {
 
     PollerContext context;
     std::vector<std::unique_ptr<Activity>> activities;
-    /// The element of `activities` that runs the ping series and padded pings.
-    Activity* pathActivity = nullptr;
+    /// The elements of `activities` that Poller::setUdpAllowed() stops.
+    std::vector<Activity*> udpActivities;
     wire::PacketDecoder decoder;
     wire::Scratch scratch;
     std::uint64_t bytesReceived = 0;
     std::uint64_t wireBytesSent = 0;
     std::uint64_t wireBytesReceived = 0;
     bool captureGossip = false;
-    std::size_t userMessageCount = 0;
     std::vector<GossipMessage> gossip;
     /// Source address of the packet being decoded.
     base::Endpoint sender;

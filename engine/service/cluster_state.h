@@ -46,7 +46,7 @@ struct ClusterState {
     /// True after the first poll round in which a node responded.
     bool hasResponded = false;
     events::PollerMetrics traffic;
-    /// The results of the UDP pings within kRttWindow, oldest first.
+    /// The results of the pings within kRttWindow, oldest first.
     std::deque<diagnosis::PingResult> pings;
     std::optional<base::Instant> lastPingTimeout;
     /// All pings up to this time have their result.

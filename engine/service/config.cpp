@@ -211,8 +211,6 @@ ClusterConfig readCluster(TableReader table, recording::RecordingSettings histor
     ClusterConfig cluster;
     session::LiveSettings& settings = cluster.settings;
     settings.mode = session::AccessMode::Observe;
-    // Alerts depend on the pings, so only `tcp_only` turns them off.
-    settings.alwaysPing = true;
     table.readText("name", cluster.name);
     readSettings(table, settings);
     // A misspelled key is reported as unknown before the intended key is reported as missing.

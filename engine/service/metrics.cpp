@@ -323,19 +323,27 @@ void addNodeDetails(MetricWriter& out, const ClusterStatus& status) {
 }
 
 void addPingMetrics(MetricWriter& out, const ClusterState& cluster) {
-    diagnosis::PingStatistics all;
+    diagnosis::PingStatistics udp;
+    diagnosis::PingStatistics tcp;
     diagnosis::PingStatistics settled;
     for (const diagnosis::PingResult& ping : cluster.pings) {
-        all.add(ping.rtt);
+        if (ping.viaTcp) {
+            tcp.add(ping.rtt);
+            continue;
+        }
+        udp.add(ping.rtt);
         // Later acks would lower the loss, because the timeouts of that period are still pending.
         if (ping.at <= cluster.pingsSettledUntil) {
             settled.add(ping.rtt);
         }
     }
+    const bool usesUdp = udp.ackCount() > 0;
     for (const std::size_t percent : {50U, 90U, 99U}) {
-        if (const auto rtt = all.rttPercentile(percent)) {
-            out.add({"rtt_seconds", "Round-trip time of this host's UDP pings in the last minute."},
-                    base::toSeconds(*rtt), {{"percentile", std::to_string(percent)}});
+        if (const auto rtt = (usesUdp ? udp : tcp).rttPercentile(percent)) {
+            out.add(
+                {"rtt_seconds", "Round-trip time of this host's pings in the last minute."},
+                base::toSeconds(*rtt),
+                {{"percentile", std::to_string(percent)}, {"transport", usesUdp ? "udp" : "tcp"}});
         }
     }
     if (const auto loss = settled.lossRate()) {

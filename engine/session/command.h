@@ -147,6 +147,9 @@ struct AcknowledgeCommand {
 struct ConnectivityCommand {
     bool confirmed = false;
 };
+/// Probes over UDP for diagnosis::kUdpTestTime, even if nodes can then miss broadcasts. The result
+/// is immediate, and a notice reports the end of the test. Ends a pause. Refused in Join mode.
+struct TestUdpCommand {};
 /// Pauses or resumes all polls and probes, or changes their rate. Unset fields stay unchanged. The
 /// session emits events::PollingState and then the result. A joined local node is not affected.
 struct SetPollingCommand {
@@ -186,7 +189,7 @@ using SessionCommand =
                  UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
-                 ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand,
+                 ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand, TestUdpCommand,
                  poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -72,7 +72,8 @@ struct MeasurementFormatter {
         if (ping.kind == events::Ping::Kind::Result && !ping.result.rtt) {
             return {};
         }
-        const char* kind = ping.kind == events::Ping::Kind::Tcp ? "TCP ping " : "ping ";
+        const char* kind =
+            ping.kind == events::Ping::Kind::Tcp || ping.result.viaTcp ? "TCP ping " : "ping ";
         return kind + ping.result.node + ": " +
                (ping.hasResponse() && !ping.result.rtt ? "ack" : formatAck(ping.result.rtt));
     }

@@ -3724,10 +3724,6 @@
             <translation>通告地址</translation>
         </message>
         <message>
-            <source>No action is needed. Checked: {0}. The other nodes and the links between nodes were not checked.</source>
-            <translation>无需处理。已检查：{0}。未检查其他节点及节点之间的链路。</translation>
-        </message>
-        <message>
             <source>push/pull over the dskit transport without a label</source>
             <translation>通过 dskit 传输的不带标签（label）的推拉同步</translation>
         </message>
@@ -9738,10 +9734,6 @@
             <translation>{0} 的 leader</translation>
         </message>
         <message>
-            <source>The program sends broadcasts and can lose some, because the local node does not relay them.</source>
-            <translation>该程序会发送广播，而本地节点不会转发广播，因此部分广播可能丢失。</translation>
-        </message>
-        <message>
             <source>If the program sends broadcasts, such as forwarded writes, it can lose some, because the local node does not relay them.</source>
             <translation>如果该程序发送广播（例如转发的写请求），由于本地节点不会转发广播，部分广播可能丢失。</translation>
         </message>
@@ -9752,22 +9744,6 @@
         <message>
             <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}.</source>
             <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
-        </message>
-        <message>
-            <source>UDP not tested: pings could make nodes miss broadcasts</source>
-            <translation>未测试 UDP：ping 可能导致节点漏收广播</translation>
-        </message>
-        <message>
-            <source>Links not tested: indirect probes could make nodes miss broadcasts</source>
-            <translation>未测试链路：间接探测可能导致节点漏收广播</translation>
-        </message>
-        <message>
-            <source>Swimscope stopped its UDP probes, because their acks do not arrive. Acks carry this program&apos;s broadcasts, which are then lost. Resume the pings to test UDP again.</source>
-            <translation>UDP 探测的应答没有到达，应答里捎带的广播也会随之丢失，因此 Swimscope 已停止 UDP 探测。恢复 ping 可重新测试 UDP。</translation>
-        </message>
-        <message>
-            <source>Swimscope stopped its routine pings, because nodes could otherwise miss broadcasts. RTT and UDP are not measured unless the pings are resumed.</source>
-            <translation>为免节点漏收广播，Swimscope 已停止例行 ping。恢复 ping 之前不再测量 RTT 和 UDP。</translation>
         </message>
         <message>
             <source>The entered address {0} responds again.</source>
@@ -10194,6 +10170,66 @@
         <message>
             <source>error</source>
             <translation>错误</translation>
+        </message>
+        <message>
+            <source>Usage: test-udp</source>
+            <translation>用法：test-udp</translation>
+        </message>
+        <message>
+            <source>Probe over UDP for a short time, in which the nodes of an unknown program can miss broadcasts.</source>
+            <translation>短时间通过 UDP 探测，期间未知程序的节点可能漏收广播。</translation>
+        </message>
+        <message>
+            <source>Checked: {0}. The other nodes and the links between nodes were not checked.</source>
+            <translation>已检查：{0}。未检查其他节点和节点之间的链路。</translation>
+        </message>
+        <message>
+            <source>No action is needed. {0}</source>
+            <translation>无需处理。{0}</translation>
+        </message>
+        <message>
+            <source>The node at {0} responds over TCP and lists {1}. UDP was not checked.</source>
+            <translation>{0} 上的节点通过 TCP 响应，并列出 {1}。未检查 UDP。</translation>
+        </message>
+        <message>
+            <source>{0} at {1} responds over TCP and lists {2}. UDP was not checked.</source>
+            <translation>{1} 上的 {0} 通过 TCP 响应，并列出 {2}。未检查 UDP。</translation>
+        </message>
+        <message>
+            <source>The test takes up to {0}, in which nodes can miss some of the program&apos;s broadcasts.</source>
+            <translation>测试最多持续 {0}，期间节点可能漏收该程序的部分广播。</translation>
+        </message>
+        <message>
+            <source>{0} {1} {2}</source>
+            <translation>{0}{1}{2}</translation>
+        </message>
+        <message>
+            <source>Run the UDP test.</source>
+            <translation>请运行 UDP 测试。</translation>
+        </message>
+        <message>
+            <source>UDP not checked: the program is not known to relay broadcasts.</source>
+            <translation>未检查 UDP：尚不知道该程序是否转发广播。</translation>
+        </message>
+        <message>
+            <source>Links not tested: indirect probes need UDP</source>
+            <translation>未测试链路：间接探测需要 UDP</translation>
+        </message>
+        <message>
+            <source>Cannot run the UDP test: it requires Observe mode</source>
+            <translation>无法运行 UDP 测试：需要观察模式</translation>
+        </message>
+        <message>
+            <source>Testing UDP for {0}</source>
+            <translation>正在测试 UDP，持续 {0}</translation>
+        </message>
+        <message>
+            <source>The UDP test has ended.</source>
+            <translation>UDP 测试已结束。</translation>
+        </message>
+        <message>
+            <source>{0} {1}.</source>
+            <translation>{0}{1}。</translation>
         </message>
     </context>
     <context>
@@ -11855,6 +11891,22 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>Command: %1</source>
             <translation>命令：%1</translation>
         </message>
+        <message>
+            <source>Test UDP</source>
+            <translation>测试 UDP</translation>
+        </message>
+        <message>
+            <source>Ping the nodes over UDP?</source>
+            <translation>是否通过 UDP ping 各节点？</translation>
+        </message>
+        <message>
+            <source>A node sends each broadcast only a few times, and an ack to Swimscope uses up one of those times. %1</source>
+            <translation>节点只会把每条广播发送几次，而发给 Swimscope 的应答会用掉其中一次。%1</translation>
+        </message>
+        <message>
+            <source>Test</source>
+            <translation>测试</translation>
+        </message>
     </context>
     <context>
         <name>ConfirmDialog</name>
@@ -11893,10 +11945,6 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>观察</translation>
         </message>
         <message>
-            <source>Polls and pings the nodes without joining. Swimscope does not appear in member lists, but its pings use up a few retransmissions.</source>
-            <translation>轮询并 ping 各节点，但不加入集群。Swimscope 不会出现在成员表中，但其 ping 会消耗少量重传次数。</translation>
-        </message>
-        <message>
             <source>Join</source>
             <translation>加入</translation>
         </message>
@@ -11905,12 +11953,16 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <translation>仅 TCP</translation>
         </message>
         <message>
-            <source>Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured.</source>
-            <translation>通过 TCP 轮询，只有在轮询某个节点失败时才通过 UDP ping 它。不测量 RTT。</translation>
-        </message>
-        <message>
             <source>Joins as a node that can send broadcasts. Swimscope appears in member lists and delegate calls, and uses up retransmissions.</source>
             <translation>作为可发送广播的节点加入。Swimscope 会出现在成员表和 delegate 调用中，并消耗重传次数。</translation>
+        </message>
+        <message>
+            <source>Poll over TCP and ping a node only if its poll fails. RTT is not measured.</source>
+            <translation>通过 TCP 轮询，只在轮询失败时才 ping 该节点。不测量 RTT。</translation>
+        </message>
+        <message>
+            <source>Polls and pings the nodes without joining. Swimscope does not appear in member lists.</source>
+            <translation>不加入集群，只轮询并 ping 各节点。Swimscope 不会出现在成员表中。</translation>
         </message>
     </context>
     <context>
@@ -12629,6 +12681,11 @@ Samples: %4 (latest %5 ago)</source>
             <comment>no member list has the node</comment>
             <translation>未列出</translation>
         </message>
+        <message>
+            <source>%1 (TCP)</source>
+            <comment>round-trip time</comment>
+            <translation>%1 (TCP)</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionCheck</name>
@@ -13269,6 +13326,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>%1, recent loss %2%</source>
             <translation>%1，近期丢包率 %2%</translation>
         </message>
+        <message>
+            <source>Round-trip time over TCP</source>
+            <translation>TCP 往返时延</translation>
+        </message>
     </context>
     <context>
         <name>ConnectionController</name>
@@ -13486,6 +13547,18 @@ Samples: %4 (latest %5 ago)</source>
             <translation>
                 <numerusform>Swimscope 会跳过种子节点所在子网之外的 %Ln 个节点，因为成员表可能包含任意地址。</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>&amp;Test UDP…</source>
+            <translation>测试 UDP(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Available only in Observe mode</source>
+            <translation>仅在观察模式下可用</translation>
+        </message>
+        <message>
+            <source>Available only while UDP is withheld from an unknown program</source>
+            <translation>仅在未向未知程序发送 UDP 时可用</translation>
         </message>
     </context>
     <context>
@@ -14753,20 +14826,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>加入…</translation>
         </message>
         <message>
-            <source>Resume pings</source>
-            <translation>恢复 ping</translation>
-        </message>
-        <message>
             <source>Show saved history</source>
             <translation>显示已保存的历史</translation>
         </message>
         <message>
             <source>Waiting for a response</source>
             <translation>正在等待响应</translation>
-        </message>
-        <message>
-            <source>Swimscope stopped its routine pings, because each ack uses up retransmissions of this program&apos;s broadcasts. Resume the pings only if the program relays broadcasts.</source>
-            <translation>每个应答都会用掉此程序广播的重传次数，因此 Swimscope 已停止常规 ping。仅当程序会转发广播时，才建议恢复 ping。</translation>
         </message>
     </context>
     <context>

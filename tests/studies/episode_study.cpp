@@ -40,6 +40,7 @@ public:
         };
         m_env.seeds = {m_env.cluster().addressOf(kSeedHost).toString()};
         session::LiveSettings settings = m_env.observer().makeSettings(incident.mode);
+        settings.alwaysPing = true;
         settings.seeds = m_env.seeds;
         base::check(static_cast<bool>(m_env.observer().start(std::move(settings))));
     }

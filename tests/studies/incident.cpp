@@ -287,6 +287,7 @@ void IncidentRunner::applyRoutineAction(std::uint64_t kind) {
 void IncidentRunner::startSession() {
     logLine("session started, seed addresses: " + base::formatList(m_env.seeds).english());
     session::LiveSettings settings = m_env.observer().makeSettings(m_result.incident.mode);
+    settings.alwaysPing = true;
     settings.name = kLocalNodeName;
     settings.seeds = m_env.seeds;
     if (!settings.keys.empty()) {

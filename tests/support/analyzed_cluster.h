@@ -34,8 +34,8 @@ public:
         /// Called with each event of the session's poller.
         std::function<void(const poller::PollerEvent&)> onEvent;
     };
-    /// Runs before the session starts, with node 1 as its seed. It can change the settings, or
-    /// inject a fault and run the cluster so that the session arrives late.
+    /// Runs before the session starts, with node 1 as its seed and with `alwaysPing`. It can change
+    /// the settings, or inject a fault and run the cluster so that the session arrives late.
     using Prepare = std::function<void(sim::Cluster&, session::LiveSettings&)>;
 
     AnalyzedCluster(sim::ClusterOptions options, const Prepare& prepare)
@@ -43,6 +43,7 @@ public:
         polled.host.onRecord = [this](const events::EventRecord& record) { handle(record.event); };
         session::LiveSettings settings = polled.host.makeSettings(AccessMode::Observe);
         settings.seeds = {polled.addressOf(1)};
+        settings.alwaysPing = true;
         prepare(polled.cluster, settings);
         base::check(static_cast<bool>(polled.host.start(std::move(settings))));
     }

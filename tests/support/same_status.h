@@ -62,7 +62,7 @@ inline void expectSameStatus(const diagnosis::ClusterStatus& a, const diagnosis:
     EXPECT_EQ(a.productId, b.productId);
     EXPECT_TRUE(a.stateVersions == b.stateVersions);
     EXPECT_EQ(a.isForwarded, b.isForwarded);
-    EXPECT_EQ(a.arePingsStopped, b.arePingsStopped);
+    EXPECT_EQ(a.isUdpWithheld, b.isUdpWithheld);
     EXPECT_EQ(a.enginePod, b.enginePod);
     EXPECT_EQ(a.isEnginePodIsolated, b.isEnginePodIsolated);
     EXPECT_EQ(a.checks, b.checks);

@@ -56,7 +56,10 @@ private:
         });
         const bool isFindingDue = hasFailedLink && results.status->findings.empty();
         const base::Duration elapsed = m_loop.now() - m_start;
-        const bool isDiagnosisPending = isFindingDue || results.status->hasUndecidedCause();
+        // No further probes follow in an unknown program.
+        const bool awaitsProbes =
+            results.status->hasUndecidedCause() && !results.status->isUdpWithheld;
+        const bool isDiagnosisPending = isFindingDue || awaitsProbes;
         if (m_refused || elapsed >= kDiagnosisTimeLimit || !isDiagnosisPending) {
             finish();
             return;

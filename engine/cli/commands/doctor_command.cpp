@@ -10,6 +10,7 @@ namespace {
 void addDoctorOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_option("--name", options.name, "Expect this node at the address (default: any node)")
         ->type_name("NODE");
+    addTestUdp(app, options);
 }
 
 /// Checks each address, including the path to it and the node's place in its cluster.
@@ -21,10 +22,14 @@ private:
     void start() override {
         m_pending = m_seeds.size();
         for (const std::string& address : m_seeds) {
-            submit(poller::CheckEndpoint{.address = address,
-                                         .name = m_options.name,
-                                         .reverseProbe = true,
-                                         .scope = poller::CheckScope::Node});
+            poller::CheckEndpoint check{.address = address,
+                                        .name = m_options.name,
+                                        .reverseProbe = true,
+                                        .scope = poller::CheckScope::Node};
+            if (m_options.testsUdp) {
+                check.allowsUdp = true;
+            }
+            submit(std::move(check));
         }
     }
 
@@ -73,8 +78,8 @@ const PollCommandDefinition kDoctorCommand{
     session::SettingRoute::Poll,
     "Check these addresses",
     {.examples = {"10.0.0.5:7946", "10.0.0.5:8301 --key-file gossip.key"},
-     .commonOptions = {"--agent-config", "--key-file", "--label", "--name", "--via", "--kube",
-                       "--json", "--verbose"}},
+     .commonOptions = {"--agent-config", "--key-file", "--label", "--name", "--test-udp", "--via",
+                       "--kube", "--json", "--verbose"}},
     "Prints the diagnosis, the evidence and the recommended action. Detects problems such as a\n"
     "wrong port, a missing label, keys in the wrong order, a firewall (including one on this\n"
     "host), a hung process, a load balancer, delay, packet loss or an MTU black hole.\n",

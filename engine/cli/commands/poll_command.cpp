@@ -59,6 +59,12 @@ void configurePollSession(PollProgramOptions& options) {
 
 }  // namespace
 
+void addTestUdp(CLI::App& app, PollProgramOptions& options) {
+    app.add_flag("--test-udp", options.testsUdp,
+                 "Probe an unknown program over UDP for up to 35 s, in which its nodes can miss "
+                 "broadcasts");
+}
+
 int failBeforeRun(const PollProgramOptions& options, const Stdio& stdio, const std::string& error) {
     printError(stdio.errors, error);
     if (options.hasJsonReport()) {

@@ -109,6 +109,9 @@ struct PollCommandDefinition {
     void (*configure)(const CLI::App& app, PollProgramOptions& options);
     int (*run)(const PollProgramOptions& options, const Stdio& stdio);
 };
+/// Adds --test-udp.
+void addTestUdp(CLI::App& app, PollProgramOptions& options);
+
 extern const PollCommandDefinition kMembersCommand;
 extern const PollCommandDefinition kStatusCommand;
 extern const PollCommandDefinition kConnectivityCommand;

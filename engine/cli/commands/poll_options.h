@@ -24,6 +24,8 @@ struct PollProgramOptions {
     /// Prints the piggybacked gossip that `status` receives (--gossip).
     bool printGossip = false;
     bool printsPackets = false;
+    /// True if `status` or `doctor` may probe an unknown program over UDP once (--test-udp).
+    bool testsUdp = false;
     /// True if the user has stated the size of the cluster. An expectation of two nodes is also
     /// the default for finding a lone node.
     bool isNodeCountGiven = false;

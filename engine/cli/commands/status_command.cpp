@@ -25,6 +25,7 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_flag("--gossip", options.printGossip,
                  "Print the gossip piggybacked on acks, which implies --always-ping; add --watch "
                  "to follow it");
+    addTestUdp(app, options);
     app.add_option("--rate", options.perSecond,
                    "Limit the total pings per second, up to 50; a healthy node is pinged at most "
                    "every 2 s (default: 4 with --watch, otherwise 4 per node)")
@@ -46,13 +47,17 @@ void addStatusOptions(CLI::App& app, PollProgramOptions& options) {
 }
 
 void configureStatus(const CLI::App& app, PollProgramOptions& options) {
-    options::rejectCombination(app, "--tcp-only", {"--gossip", "--rate", "--always-ping"});
-    options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets"});
+    options::rejectCombination(app, "--tcp-only",
+                               {"--gossip", "--rate", "--always-ping", "--test-udp"});
+    options::rejectCombination(app, "--attach", {"--record", "--rate", "--packets", "--test-udp"});
     session::LiveSettings& settings = options.settings;
     if (!settings.capture.empty() && !options.interval) {
         options::reject("--capture requires --watch");
     }
-    if (options.printGossip && !settings.attach()) {
+    // A single run ends before a UDP test would, and its report must not follow the end of the
+    // test.
+    const bool isRunATest = options.testsUdp && !options.interval;
+    if (isRunATest || (options.printGossip && !settings.attach())) {
         settings.alwaysPing = true;
     }
     // A lone node has usually lost its cluster. Further addresses or pods lead to a more specific
@@ -94,6 +99,9 @@ private:
 
 void StatusCommand::start() {
     m_start = m_loop.now();
+    if (m_options.testsUdp && m_options.interval) {
+        submit(session::TestUdpCommand{});
+    }
     if (!m_options.interval || !m_options.json) {
         awaitReport();
     }
@@ -206,9 +214,8 @@ const PollCommandDefinition kStatusCommand{
     "only with --any-subnet.\n"
     "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds. "
     "While\n"
-    "the cluster is converging or a cause is undecided, it runs for up to 35 seconds. Each\n"
-    "ack consumes one retransmission of every broadcast that it carries. If a signal or --for "
-    "ends\n"
+    "the cluster is converging or a cause is undecided, it runs for up to 35 seconds. If a\n"
+    "signal or --for ends "
     "such a run before it has a result, the exit status is 1.\n",
     addStatusOptions,
     configureStatus,

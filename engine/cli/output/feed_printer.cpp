@@ -122,7 +122,7 @@ std::string formatMemberTable(std::vector<swim::Member> members,
         const auto* node = status.find(member.name());
         rows.push_back({base::printableName(member.name()), member.identity->address().toString(),
                         swim::stateName(member.state), std::to_string(member.incarnation),
-                        node ? rttText(status, *node, pings) : "-", tags[i]});
+                        node ? rttText(*node, pings) : "-", tags[i]});
     }
     return formatTable(rows, style, {"INCARNATION", "TAGS"});
 }

@@ -136,7 +136,7 @@ JsonLine reverseProbeJson(const events::ReverseProbe& probe, base::WallTime wall
 JsonLine pingJson(const events::Ping& ping, base::WallTime wall) {
     return beginLine("ping", wall)
         .add("node", ping.result.node)
-        .add("via", ping.kind == events::Ping::Kind::Tcp ? "tcp" : "udp")
+        .add("via", ping.kind == events::Ping::Kind::Tcp || ping.result.viaTcp ? "tcp" : "udp")
         .add("outcome", pingOutcomeName(ping.result.outcome))
         .addMilliseconds("rttMs", ping.result.rtt);
 }

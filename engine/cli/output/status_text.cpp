@@ -146,7 +146,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
             printable(role.version),
             printable(role.datacenter),
             agreementCell(member),
-            pings ? rttText(status, member, *pings) : "",
+            pings ? rttText(member, *pings) : "",
             now ? formatSinceTime(member.verdictSince(), member.isStartTimeEstimated(), *now) : "",
             tags};
 }
@@ -326,8 +326,7 @@ std::string headlineText(const diagnosis::Headline& headline, const TextStyle& s
     return text.empty() ? "" : style.colored(text, color) + "\n";
 }
 
-std::string rttText(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
-                    const PingResults& pings) {
+std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings) {
     const auto found = pings.find(member.name());
     if (found == pings.end() || member.verdict() == diagnosis::Verdict::Dead ||
         member.verdict() == diagnosis::Verdict::Left) {
@@ -336,11 +335,9 @@ std::string rttText(const diagnosis::ClusterStatus& status, const diagnosis::Mem
     if (!found->second.rtt) {
         return "no ack";
     }
-    constexpr base::Duration kMaxCurrentAge = std::chrono::seconds(2);
-    const bool isOld = status.arePingsStopped && status.at > found->second.at + kMaxCurrentAge;
     const std::string rtt =
         base::formatDuration(*found->second.rtt, base::DurationStyle::Milliseconds).english();
-    return isOld ? rtt + " (old)" : rtt;
+    return found->second.viaTcp ? rtt + " (TCP)" : rtt;
 }
 
 std::string membersText(const diagnosis::ClusterStatus& status, const WallAnchor& now,

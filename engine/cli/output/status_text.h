@@ -40,8 +40,7 @@ std::string limitLines(const std::string& text, std::size_t limit);
 std::string headlineText(const diagnosis::Headline& headline, const TextStyle& style);
 /// Formats the latest RTT of a node, "no ack", or "-" if the node is gone or was not pinged.
 /// Marks an RTT as old if it is no longer updated.
-std::string rttText(const diagnosis::ClusterStatus& status, const diagnosis::MemberStatus& member,
-                    const PingResults& pings);
+std::string rttText(const diagnosis::MemberStatus& member, const PingResults& pings);
 /// Formats the member counts by verdict, a table of members with the most severe first, and the
 /// states on which observers disagree. The table has an RTT column if `pings` is given. Unless
 /// `showAll` is set, the table has at most 40 rows, and a larger cluster's healthy nodes have none.

@@ -320,6 +320,11 @@ ParseResult parsePause(ConsoleArguments& arguments) {
     return toConsoleLine(session::SetPollingCommand{.paused = kPaused});
 }
 
+ParseResult parseTestUdp(ConsoleArguments& arguments) {
+    return parseWithoutArguments<session::TestUdpCommand>(arguments,
+                                                          base::phrase("Usage: test-udp"));
+}
+
 ParseResult parseRefresh(ConsoleArguments& arguments) {
     return parseWithoutArguments<session::RefreshCommand>(arguments,
                                                           base::phrase("Usage: refresh"));
@@ -441,6 +446,10 @@ const std::vector<CommandSpec>& commandSpecs() {
         {"rate-limit", "rate-limit RATE",
          base::phrase("Limit polls and probes to RATE bytes per second, such as 64k or 2M."),
          parseRateLimit},
+        {"test-udp", "test-udp",
+         base::phrase("Probe over UDP for a short time, in which the nodes of an unknown program "
+                      "can miss broadcasts."),
+         parseTestUdp},
         {"connectivity", "connectivity [--yes]",
          base::phrase("Measure connectivity between all pairs of nodes. In observe-tcp mode, "
                       "confirm with --yes."),

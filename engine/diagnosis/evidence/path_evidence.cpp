@@ -278,10 +278,7 @@ private:
             return isRecent && (!latest || *at > latest->until + kLostPingDelay);
         };
         const bool isAbnormal = !series.empty() && addSeriesFacts(node, *record, series);
-        // The acks of a restarted node carry its first broadcasts, and its outage explains the
-        // loss.
-        const bool isSpared = m_store.arePingsStopped && isLostInAbsence(node, *record);
-        const bool hasUntestedLoss = isUntested(record->lostAt) && !isSpared;
+        const bool hasUntestedLoss = isUntested(record->lostAt);
         // A single lost ping is common, so it does not justify the series to the reference nodes.
         const bool hasRepeatedLoss =
             hasUntestedLoss && reach.consecutiveLosses() == 0 && reach.hasRecentLoss();
@@ -298,16 +295,6 @@ private:
             m_evidence.probeRequests.push_back(
                 {Probe::PingSeries, std::string(node.name()), node.status.address()});
         }
-    }
-
-    /// Returns true if the last lost ping was sent before the node's latest absence ended.
-    static bool isLostInAbsence(const NodeEvidence& node, const PathRecord& record) {
-        const MemberHistory& history = *node.status.history();
-        if (history.currentAbsence) {
-            return true;
-        }
-        return !history.absences.empty() &&
-               record.lostAt < history.absences.back().until + kLostPingDelay;
     }
 
     /// A process that was hung also acks the queued pings in a burst when it resumes.

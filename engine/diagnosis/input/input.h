@@ -120,8 +120,8 @@ struct InboundUdpChecked {
 /// Whether the session sends UDP probes by itself. Until this input is applied, it sends none.
 struct UdpProbingChanged {
     bool isEnabled = false;
-    /// See ClusterStatus::arePingsStopped.
-    bool arePingsStopped = false;
+    /// See ClusterStatus::isUdpWithheld.
+    bool isUdpWithheld = false;
 };
 /// The user has set or cleared the acknowledgment of an incident or a dead node. An incident
 /// includes its active findings and their dead culprits. The acknowledgment of a node ends when the

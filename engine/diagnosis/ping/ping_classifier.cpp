@@ -8,14 +8,14 @@
 namespace swimscope::diagnosis {
 
 std::optional<PingResult> readPing(base::Instant now, const poller::PingCompleted& ping) {
-    if (ping.viaTcp) {
+    if (ping.viaTcp && !ping.isTcpSample) {
         return std::nullopt;
     }
     if (!ping.rtt) {
-        return PingResult{ping.node, now, PingOutcome::Lost};
+        return PingResult{ping.node, now, PingOutcome::Lost, {}, ping.viaTcp};
     }
     return PingResult{ping.node, now, ping.isLate ? PingOutcome::Late : PingOutcome::Acked,
-                      ping.rtt};
+                      ping.rtt, ping.viaTcp};
 }
 
 std::optional<PingResult> readPing(base::Instant now, const swim::ProbeAnswered& answer) {

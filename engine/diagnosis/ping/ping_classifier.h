@@ -11,12 +11,12 @@
 
 namespace swimscope::diagnosis {
 
-/// The outcome of a direct UDP ping from this host.
+/// The outcome of a direct ping from this host.
 enum class PingOutcome : std::uint8_t {
     Acked,     ///< The ack arrived before the sender's timeout.
     Late,      ///< The ack arrived within poller::kLateAckTime after the timeout.
     Indirect,  ///< No ack arrived, but the node responded to an indirect probe.
-    Lost,      ///< No ack arrived over UDP.
+    Lost,      ///< No ack arrived over the transport of the ping.
 };
 
 struct PingResult {
@@ -26,10 +26,12 @@ struct PingResult {
     PingOutcome outcome = PingOutcome::Lost;
     /// Set exactly for Acked and Late. A ping without an RTT counts as packet loss.
     std::optional<base::Duration> rtt = {};
+    /// See poller::PingCompleted::isTcpSample. Such a ping is no evidence about packet loss.
+    bool viaTcp = false;
 };
 
-/// Return what an event at `now` reports about a direct UDP ping, or nullopt for any other event,
-/// such as a TCP ping. The outcomes Indirect and Lost are provisional; see PingClassifier.
+/// Return what an event at `now` reports about a direct UDP ping or a TCP sample, or nullopt for
+/// any other event. The outcomes Indirect and Lost are provisional; see PingClassifier.
 std::optional<PingResult> readPing(base::Instant now, const poller::PingCompleted& ping);
 std::optional<PingResult> readPing(base::Instant now, const swim::ProbeAnswered& answer);
 std::optional<PingResult> readPing(base::Instant now, const swim::Event& event);

@@ -239,12 +239,7 @@ private:
             if (m_disabled.contains(candidate.cause)) {
                 continue;
             }
-            const auto needsUdp = [](Probe probe) {
-                return probe == Probe::PingSeries || probe == Probe::PaddedPings ||
-                       probe == Probe::IndirectProbes;
-            };
-            if (m_context.product().traits().isTcpOnly &&
-                std::ranges::any_of(findRule(candidate.cause).probes, needsUdp)) {
+            if (m_context.product().traits().isTcpOnly && needsUdpToDecide({&candidate, 1})) {
                 candidate.check = phrase("The logs and metrics of the node and its peers");
             }
             requestProbes(findRule(candidate.cause), node);
@@ -333,6 +328,16 @@ std::vector<Candidate> listCandidates(const Facts& facts) {
     }
     sortByLikelihood(candidates);
     return candidates;
+}
+
+bool needsUdpToDecide(std::span<const Candidate> candidates) {
+    const auto usesUdp = [](Probe probe) {
+        return probe == Probe::PingSeries || probe == Probe::PaddedPings ||
+               probe == Probe::IndirectProbes;
+    };
+    return std::ranges::any_of(candidates, [&usesUdp](const Candidate& candidate) {
+        return std::ranges::any_of(findRule(candidate.cause).probes, usesUdp);
+    });
 }
 
 RuleResults applyRules(const Observations& observed, const Evidence& evidence,

@@ -26,6 +26,9 @@ std::optional<CauseCode> findEndpointCause(const Facts& facts);
 /// Returns the causes that the facts neither confirm nor exclude, the most likely first.
 std::vector<Candidate> listCandidates(const Facts& facts);
 
+/// Returns true if one of the causes is confirmed or excluded by UDP probes.
+bool needsUdpToDecide(std::span<const Candidate> candidates);
+
 struct RuleResults {
     /// In order of rule precedence.
     std::vector<Match> matches;

@@ -9,12 +9,15 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns true if each culprit that is probed and running has a result.
+/// Returns true if each culprit that is probed and alive has a result.
 template <typename Predicate>
 bool areCulpritsTested(const RuleContext& context, const Finding& finding, Predicate hasResult) {
     const std::size_t count = std::min(finding.nodes.size(), kMaxProbedCulprits);
     return std::ranges::all_of(std::span(finding.nodes).first(count), [&](const std::string& node) {
-        return !isRunningPeer(context.snapshot, node) || hasResult(node);
+        // A failed poll does not excuse an alive node, because the fault can be its cause.
+        const MemberStatus* status = findStatus(context.snapshot, node);
+        const bool isAlive = status && status->verdict() == Verdict::Alive;
+        return !isAlive || status->isSwimscopeNode() || hasResult(node);
     });
 }
 

@@ -192,10 +192,10 @@ struct InputVisitor {
     }
     bool operator()(const UdpProbingChanged& input) {
         if (input.isEnabled == store.probingSince.has_value() &&
-            input.arePingsStopped == store.arePingsStopped) {
+            input.isUdpWithheld == store.isUdpWithheld) {
             return false;
         }
-        store.arePingsStopped = input.arePingsStopped;
+        store.isUdpWithheld = input.isUdpWithheld;
         store.probingSince = input.isEnabled ? std::optional(now) : std::nullopt;
         return true;
     }

@@ -113,8 +113,8 @@ struct ObservationStore {
     std::optional<base::Instant> firstResponseAt;
     /// Time since which the session sends UDP probes, or nullopt if it sends none.
     std::optional<base::Instant> probingSince;
-    /// See ClusterStatus::arePingsStopped.
-    bool arePingsStopped = false;
+    /// See ClusterStatus::isUdpWithheld.
+    bool isUdpWithheld = false;
     bool isPaused = false;
     /// The same moment on the monotonic clock and on the wall clock.
     base::Instant wallInstant{};

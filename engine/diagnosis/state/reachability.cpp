@@ -131,11 +131,11 @@ void Reachability::handleFailureElsewhere(const base::Endpoint& address) {
 }
 
 void Reachability::handlePing(base::Instant now, const poller::PingCompleted& ping) {
-    const std::optional<PingResult> report = readPing(now, ping);
-    if (!report) {
+    if (ping.viaTcp) {
         handleTcpPing(now, ping);
         return;
     }
+    const std::optional<PingResult> report = readPing(now, ping);
     m_pings.classifier.add(*report);
     settlePings(now);
     if (ping.failure == io::Failure::Forbidden && m_failure) {
@@ -164,11 +164,13 @@ void Reachability::handlePing(base::Instant now, const poller::PingCompleted& pi
 }
 
 void Reachability::handleTcpPing(base::Instant now, const poller::PingCompleted& ping) {
-    if (ping.rtt) {
-        m_tcpAckAt = now;
-        ++m_consecutiveTcpAcks;
-    } else {
+    if (!ping.rtt) {
         m_consecutiveTcpAcks = 0;
+        return;
+    }
+    m_tcpAckAt = now;
+    if (!ping.isTcpSample) {
+        ++m_consecutiveTcpAcks;
     }
 }
 

@@ -122,6 +122,7 @@ public:
     bool hasUdpAckSinceFailure() const { return m_failure && m_udpAckAt >= m_failure->since; }
     bool hasTcpAckSinceFailure() const { return m_failure && m_tcpAckAt >= m_failure->since; }
     /// Returns the number of consecutive TCP pings that were acked since the last successful poll.
+    /// RTT samples do not count, because they may predate a failure.
     std::uint32_t consecutiveTcpAcks() const { return m_consecutiveTcpAcks; }
     std::uint32_t consecutiveLosses() const { return m_pings.losses ? m_pings.losses->count : 0; }
     std::optional<base::Instant> lostSince() const;

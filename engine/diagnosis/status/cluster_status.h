@@ -68,9 +68,9 @@ struct ClusterStatus {
     StateVersions stateVersions;
     /// True if a port forward leads to one node, and this host reaches no other.
     bool isForwarded = false;
-    /// True if the session has stopped its routine UDP measurements, because they take broadcasts
-    /// from an unknown program. The probes for symptoms and findings continue.
-    bool arePingsStopped = false;
+    /// True if the session sends UDP only on request, because the program is not known to relay
+    /// the broadcasts that an ack can carry away.
+    bool isUdpWithheld = false;
     /// What was and was not examined. Empty while no member is known.
     std::vector<Check> checks;
     /// Number of nodes that are not polled because they are outside the seeds' subnets. See

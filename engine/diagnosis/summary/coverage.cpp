@@ -5,6 +5,7 @@
 
 #include "engine/diagnosis/ping/ping_statistics.h"
 #include "engine/diagnosis/status/formatting.h"
+#include "engine/diagnosis/status/udp_testing.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -234,15 +235,12 @@ private:
                 phrase("Links not tested: a port forward has no UDP"));
             return;
         }
-        if (m_status.arePingsStopped) {
-            if (m_store.reachability.isUdpUnavailable()) {
-                addPings();
-            } else {
-                add(Kind::Udp, State::NotChecked,
-                    phrase("UDP not tested: pings could make nodes miss broadcasts"));
-            }
+        if (m_status.isUdpWithheld) {
+            add(Kind::Udp, State::NotChecked,
+                appendUdpTestOffer(
+                    phrase("UDP not checked: the program is not known to relay broadcasts.")));
             add(Kind::Links, State::NotChecked,
-                phrase("Links not tested: indirect probes could make nodes miss broadcasts"));
+                phrase("Links not tested: indirect probes need UDP"));
             return;
         }
         if (!m_store.probingSince) {

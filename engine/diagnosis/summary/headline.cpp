@@ -261,7 +261,7 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductSumma
     if (const Phrase uncounted = describeUncountedNodes(status); !uncounted.empty()) {
         detail = phrase("{0} (not counting {1})", detail, uncounted);
     }
-    if (status.arePingsStopped) {
+    if (status.isUdpWithheld) {
         detail = phrase("{0}; UDP not checked", detail);
     }
     return describeStatus(Health::Healthy, detail, Headline::Page::Checks);

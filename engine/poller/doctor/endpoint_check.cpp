@@ -54,6 +54,7 @@ EndpointCheck::EndpointCheck(PollerContext& context, const CheckEndpoint& comman
     : m_context(context),
       m_versions(command.versions),
       m_security(withPrimaryKey(context.security, context.security.keyring.primary())),
+      m_allowsUdp(command.allowsUdp.value_or(context.isUdpAllowed)),
       m_pingProgress(context.waiters) {
     m_result.target = command.address;
     m_result.expectedName = command.name;
@@ -82,8 +83,11 @@ io::Task<> EndpointCheck::run() {
     }
 
     while (true) {
+        if (!m_unnamed.task.hasStarted()) {
+            startPings();
+        }
         // Some nodes ignore a ping without a target name, so also use the listed name.
-        if (!m_named.task.hasStarted() && !m_result.namesAtAddress.empty()) {
+        if (m_allowsUdp && !m_named.task.hasStarted() && !m_result.namesAtAddress.empty()) {
             startNamedPing(m_result.namesAtAddress.front());
         }
         if (!m_result.memberList.empty() && !supportsReverseProbes(m_result.memberList)) {
@@ -152,6 +156,9 @@ io::Task<> EndpointCheck::measurePath() {
 
 /// Cancels the pings to the previous address, if any.
 void EndpointCheck::startPings() {
+    if (!m_allowsUdp) {
+        return;
+    }
     m_unnamed.task = ping(m_unnamed, m_result.unnamedPing, {});
     m_reverse = {};
     m_result.reversePing = {};
@@ -174,9 +181,6 @@ void EndpointCheck::startNamedPing(const std::string& name) {
 
 io::Task<> EndpointCheck::ping(Pinger& pinger, PingResult& result, std::string name) {
     result = {};
-    if (m_result.scope == CheckScope::Protocol && !m_context.pingsAfterFailedPolls) {
-        co_return;
-    }
     pinger.isPending = true;
     Inbox inbox(m_context.waiters);
     inbox.expect(SendErrorKey(m_result.address));
@@ -357,7 +361,14 @@ void EndpointCheck::readMemberList(const wire::PushPull& table) {
     if (!m_versions.empty()) {
         m_result.localVersionConflict = findJoinVersionConflict(rows, m_versions);
     }
-    m_result.memberList = std::move(rows);
+    m_result.memberList = rows;
+    if (!m_allowsUdp && m_context.options.relaysBroadcasts) {
+        MemberView view;
+        std::ranges::sort(rows, {}, &ViewRow::name);
+        view.rows = std::move(rows);
+        view.userState = base::toBytes(table.userState);
+        m_allowsUdp = m_context.options.relaysBroadcasts(view);
+    }
 }
 
 /// Records a live node from the member list as a candidate name. The candidates are later pinged to

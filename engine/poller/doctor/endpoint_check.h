@@ -10,7 +10,7 @@
 namespace swimscope::poller {
 
 /// Checks one endpoint by sending the TCP requests chosen by nextCheckRequest() in sequence, with
-/// UDP pings in parallel. Takes one round trip for a healthy node and about
+/// UDP pings in parallel if those are allowed. Takes one round trip for a healthy node and about
 /// PollerOptions::streamTimeout in the worst case, plus the path measurements of CheckScope::Node.
 class EndpointCheck {
 public:
@@ -49,6 +49,7 @@ private:
     const base::Bytes m_versions;
     /// A copy, because the requests refer to keys by index and the poller's keys can change.
     const wire::Security m_security;
+    bool m_allowsUdp;
     EndpointCheckResult m_result;
     io::Signal m_pingProgress;
     Pinger m_unnamed;

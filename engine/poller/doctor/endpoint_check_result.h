@@ -190,6 +190,8 @@ struct EndpointCheckResult {
     NamedPingCounts countNamedPings(const std::string& name) const;
     /// Returns the live member with this name, or null if it is not among `members`.
     const ListedMember* findMember(const std::string& name) const;
+    /// Returns true if the check has sent any UDP ping.
+    bool hasTestedUdp() const { return unnamedPing.sent > 0; }
     /// Returns true if any UDP ping was acked.
     bool hasUdpAck() const { return unnamedPing.rtt || namedPing.rtt; }
 };

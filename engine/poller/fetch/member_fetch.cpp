@@ -131,7 +131,17 @@ io::Task<> MemberFetch::run() {
     }
 
     const io::Task<> earlyReport = reportUnnamedViewLater(view);
-    co_await identifySender(m_context, view, responder, nameBefore);
+    const std::optional<base::Duration> rtt =
+        co_await identifySender(m_context, view, responder, nameBefore);
+    // This result costs no connection, and gives each node an RTT with its first poll.
+    if (rtt && !view.observer.empty() && !m_context.isUdpAllowed) {
+        m_updates.pings.push_back({.node = view.observer,
+                                   .address = view.address,
+                                   .rtt = rtt,
+                                   .payload = {},
+                                   .viaTcp = true,
+                                   .isTcpSample = true});
+    }
     if (!m_hasView || !view.observer.empty()) {
         reportView(std::move(view));
     }
@@ -228,7 +238,7 @@ io::Task<> MemberFetch::reportUnnamedViewLater(const MemberView& view) {
 
 void MemberFetch::checkPresence(bool acceptsConnections) {
     const bool canUseUdp =
-        m_context.pingsAfterFailedPolls && !m_context.knownMembers.isTcpOnly(m_target.address);
+        m_context.isUdpAllowed && !m_context.knownMembers.isTcpOnly(m_target.address);
     if (!m_udpPing.hasStarted() && canUseUdp) {
         m_udpPing = pingOverUdp();
     }
@@ -265,14 +275,8 @@ io::Task<> MemberFetch::pingOverUdp() {
 }
 
 io::Task<> MemberFetch::pingOverTcp() {
-    PingCompleted result{m_target.responder.name, m_target.address, std::nullopt, {}};
-    TcpRequest request(m_context, result.address, result.node, 2 * m_context.options.pingTimeout);
-    const TcpPingResult ping = co_await request.ping();
-    result.viaTcp = true;
-    result.rtt = ping.rtt;
-    if (ping.dialError) {
-        result.failure = ping.dialError->kind;
-    }
+    PingCompleted result =
+        co_await poller::pingOverTcp(m_context, m_target.responder.name, m_target.address);
     m_updates.pings.push_back(std::move(result));
     m_onChange();
 }

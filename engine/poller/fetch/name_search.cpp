@@ -92,8 +92,9 @@ struct NamePinger {
 
 }  // namespace
 
-io::Task<> identifySender(PollerContext& context, MemberView& view, ResponderHistory& responder,
-                          const std::string& nameBeforeFetch) {
+io::Task<std::optional<base::Duration>> identifySender(PollerContext& context, MemberView& view,
+                                                       ResponderHistory& responder,
+                                                       const std::string& nameBeforeFetch) {
     std::string before = responder.isStable() ? responder.name : nameBeforeFetch;
     std::vector<std::string> candidates;
     if (responder.triedRowCount == view.rows.size()) {
@@ -106,10 +107,12 @@ io::Task<> identifySender(PollerContext& context, MemberView& view, ResponderHis
 
     NamePinger pinger{context, view.address, context.now() + context.options.streamTimeout};
     std::string after;
+    std::optional<base::Duration> rtt;
     for (const std::string& name : candidates) {
         const TcpPingResult result = co_await pinger.ping(name);
         if (result.rtt) {
             after = name;
+            rtt = result.rtt;
             break;
         }
         if (result.dialError || context.now() >= pinger.deadline) {
@@ -144,6 +147,7 @@ io::Task<> identifySender(PollerContext& context, MemberView& view, ResponderHis
     if (view.observer.empty() && !view.partial && view.rows.size() == 1) {
         view.observer = view.rows[0].name();
     }
+    co_return rtt;
 }
 
 }  // namespace swimscope::poller

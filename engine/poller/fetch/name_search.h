@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "engine/poller/activity.h"
@@ -14,7 +15,9 @@ namespace swimscope::poller {
 ///
 /// `nameBeforeFetch` is the name that was acked just before `view` was fetched, or empty. A stable
 /// `responder` takes its place. Sets the names in `view` and updates `responder`, both at the end.
-io::Task<> identifySender(PollerContext& context, MemberView& view, ResponderHistory& responder,
-                          const std::string& nameBeforeFetch);
+/// Returns the RTT of the first acked ping.
+io::Task<std::optional<base::Duration>> identifySender(PollerContext& context, MemberView& view,
+                                                       ResponderHistory& responder,
+                                                       const std::string& nameBeforeFetch);
 
 }  // namespace swimscope::poller

@@ -281,4 +281,16 @@ MemberView TcpRequest::makeView(FetchResponse response, base::Instant requestedA
     return view;
 }
 
+io::Task<PingCompleted> pingOverTcp(PollerContext& context, std::string node,
+                                    base::Endpoint address) {
+    PingCompleted result{std::move(node), address, std::nullopt, {}, /*viaTcp=*/true};
+    TcpRequest request(context, address, result.node, 2 * context.options.pingTimeout);
+    const TcpPingResult ping = co_await request.ping();
+    result.rtt = ping.rtt;
+    if (ping.dialError) {
+        result.failure = ping.dialError->kind;
+    }
+    co_return result;
+}
+
 }  // namespace swimscope::poller

@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "engine/poller/connection.h"
@@ -92,5 +93,9 @@ private:
     std::optional<wire::StreamDecoder> m_decoder;
     Progress m_progress = Progress::NeedMore;
 };
+
+/// Pings `node` on a new TCP connection. The RTT excludes the handshake.
+io::Task<PingCompleted> pingOverTcp(PollerContext& context, std::string node,
+                                    base::Endpoint address);
 
 }  // namespace swimscope::poller

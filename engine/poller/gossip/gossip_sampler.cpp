@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/format.h"
+#include "engine/poller/fetch/tcp_request.h"
 #include "engine/poller/limits.h"
 #include "engine/poller/probe/indirect_probe_limiter.h"
 #include "engine/wire/message_codec.h"
@@ -119,6 +120,7 @@ bool GossipSampler::handleCommand(base::Instant now, PollerCommandId id,
             base::phrase("Rate limited to {0} pings per second", static_cast<int>(rate))});
     }
     m_id = id;
+    m_requiresUdp = request->requiresUdp;
     m_interval = intervalForRate(rate);
     m_next = now;
     expire(now);
@@ -130,6 +132,7 @@ void GossipSampler::stop(base::Instant) {
         context().completeCommand(*m_id, /*ok=*/true, base::phrase("Gossip sampling stopped"));
     }
     m_id.reset();
+    m_requiresUdp = false;
     m_samples.cancel();
     m_missed.clear();
     m_retryQueue.clear();
@@ -233,6 +236,12 @@ io::Task<> GossipSampler::sample(std::string name, base::Endpoint address) {
     }
 }
 
+io::Task<> GossipSampler::sampleOverTcp(std::string name, base::Endpoint address) {
+    PingCompleted result = co_await pingOverTcp(context(), std::move(name), address);
+    result.isTcpSample = true;
+    context().emitEvent(std::move(result));
+}
+
 bool GossipSampler::handleGossip(base::Instant, const base::Endpoint& from, wire::MessageType type,
                                  base::BytesView body) {
     if (!m_id) {
@@ -263,10 +272,15 @@ void GossipSampler::expire(base::Instant now) {
     }
     const KnownMember* target = nextTarget(now);
     if (target && m_samples.size() < kMaxPendingAcks) {
-        m_samples.add(sample(std::string(target->name()), target->address()));
+        const std::string name(target->name());
+        m_samples.add(usesUdp() ? sample(name, target->address())
+                                : sampleOverTcp(name, target->address()));
     }
-    const base::Duration interval =
+    base::Duration interval =
         m_id ? m_interval : intervalForRate(context().options.samplesPerSecond);
+    if (!usesUdp()) {
+        interval = std::max(interval, intervalForRate(context().options.tcpSamplesPerSecond));
+    }
     m_next += interval;
     // Skip missed intervals to avoid a burst after a suspend.
     if (m_next <= now) {

@@ -16,6 +16,7 @@ namespace swimscope::poller {
 /// retransmission of every broadcast that it carries, so the rate is capped in total and per
 /// member. Pings missed during a system suspend are not sent later. A member that does not ack is
 /// pinged again ahead of its turn, which quickly distinguishes packet loss from a blocked port.
+/// Without UDP, the same rotation measures the RTT over TCP.
 /// Also sends the single pings of PingMember, which do not affect the sampling.
 class GossipSampler final : public Activity {
 public:
@@ -32,12 +33,16 @@ public:
 private:
     io::Task<> pingOnce(PollerCommandId id, std::string name);
     io::Task<> sample(std::string name, base::Endpoint address);
+    io::Task<> sampleOverTcp(std::string name, base::Endpoint address);
+    bool usesUdp() const { return m_requiresUdp || context().isUdpAllowed; }
     const KnownMember* nextTarget(base::Instant now);
     bool hasTargets() const { return m_id || !context().priorityTargets.empty(); }
     void recordMiss(const std::string& name);
 
     std::optional<PollerCommandId> m_id;
     base::Duration m_interval{};
+    /// See SampleGossip::requiresUdp.
+    bool m_requiresUdp = false;
     base::Instant m_next{};
     /// Name of the last member pinged in round-robin order.
     std::string m_last;

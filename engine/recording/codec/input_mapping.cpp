@@ -101,6 +101,7 @@ void map(Mapper& mapper, pb::PingCompleted& pb, poller::PingCompleted& value) {
     PB_FIELD(via_tcp, viaTcp);
     PB_OPTIONAL(failure, failure);
     PB_FIELD(is_late, isLate);
+    PB_FIELD(is_tcp_sample, isTcpSample);
     mapAckPayload(mapper, *pb.mutable_payload(), pb.node(), value.payload);
 }
 
@@ -367,7 +368,7 @@ void map(Mapper& mapper, pb::InboundUdpChecked& pb, diagnosis::InboundUdpChecked
 
 void map(Mapper& mapper, pb::UdpProbingChanged& pb, diagnosis::UdpProbingChanged& value) {
     PB_FIELD(is_enabled, isEnabled);
-    PB_FIELD(are_pings_stopped, arePingsStopped);
+    PB_FIELD(is_udp_withheld, isUdpWithheld);
 }
 
 void map(Mapper& mapper, pb::Acknowledged& pb, diagnosis::Acknowledged& value) {

@@ -44,7 +44,7 @@ struct StatusSummary {
     std::string productId;
     std::string enginePod;
     bool isEnginePodIsolated = false;
-    bool arePingsStopped = false;
+    bool isUdpWithheld = false;
 
     bool operator==(const StatusSummary&) const = default;
 };
@@ -53,7 +53,7 @@ StatusSummary summarize(const ClusterStatus& status) {
     return {status.connectionLostSince, status.isPaused,         status.pools,
             status.isForwarded,         status.skippedNodeCount, status.failedPollCount,
             status.undecidedUntil,      status.productId,        status.enginePod,
-            status.isEnginePodIsolated, status.arePingsStopped};
+            status.isEnginePodIsolated, status.isUdpWithheld};
 }
 
 void applySummary(StatusSummary summary, ClusterStatus& status) {
@@ -67,7 +67,7 @@ void applySummary(StatusSummary summary, ClusterStatus& status) {
     status.productId = std::move(summary.productId);
     status.enginePod = std::move(summary.enginePod);
     status.isEnginePodIsolated = summary.isEnginePodIsolated;
-    status.arePingsStopped = summary.arePingsStopped;
+    status.isUdpWithheld = summary.isUdpWithheld;
 }
 
 void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
@@ -81,7 +81,7 @@ void map(Mapper& mapper, pb::StatusSummary& pb, StatusSummary& value) {
     PB_FIELD(product_id, productId);
     PB_FIELD(engine_pod, enginePod);
     PB_FIELD(is_engine_pod_isolated, isEnginePodIsolated);
-    PB_FIELD(are_pings_stopped, arePingsStopped);
+    PB_FIELD(is_udp_withheld, isUdpWithheld);
 }
 
 void map(Mapper& mapper, pb::Headline& pb, diagnosis::Headline& value) {

@@ -10,6 +10,7 @@
 #include "engine/base/seed.h"
 #include "engine/diagnosis/status/cluster_status.h"
 #include "engine/diagnosis/status/formatting.h"
+#include "engine/diagnosis/status/udp_testing.h"
 #include "engine/products/products.h"
 #include "engine/session/live/join/join_planner.h"
 #include "engine/session/outbox/message_nodes.h"
@@ -641,6 +642,16 @@ base::Status CommandRunner::execute(const ConnectivityCommand& measure) {
     return {};
 }
 
+base::Status CommandRunner::execute(const TestUdpCommand&) {
+    if (m_settings.get().mode == AccessMode::Join) {
+        return base::Error{base::phrase("Cannot run the UDP test: it requires Observe mode")};
+    }
+    m_monitor.testUdp(m_now);
+    reportSuccess(
+        base::phrase("Testing UDP for {0}", base::formatDuration(diagnosis::kUdpTestTime)));
+    return {};
+}
+
 base::Status CommandRunner::execute(const SetPollingCommand& set) {
     if (set.interval && *set.interval <= base::Duration::zero()) {
         return base::Error{base::phrase("Invalid poll interval: expected a positive time")};
@@ -666,8 +677,7 @@ base::Status CommandRunner::execute(const WatchCommand& watch) {
     m_sampler.setEnabled(watch.localNode);
     const bool canUseUdp = m_modes.supervisor() ? !m_modes.supervisor()->isUdpBlocked()
                                                 : m_settings.get().mode == AccessMode::Observe;
-    const bool isPinging = m_monitor.polls().isRunning() && !m_monitor.probes().arePingsStopped();
-    if (canUseUdp && isPinging) {
+    if (canUseUdp && m_monitor.polls().isRunning()) {
         m_monitor.poller().poller().pingFirst(m_now, watch.unmeasuredNodes);
         m_monitor.poller().transport().flush();
     }

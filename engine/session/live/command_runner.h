@@ -69,6 +69,7 @@ private:
     base::Status execute(const AcknowledgeCommand& command);
     base::Status execute(const ConnectivityCommand& measure);
     base::Status execute(const SetPollingCommand& set);
+    base::Status execute(const TestUdpCommand&);
     base::Status execute(const RefreshCommand&);
     base::Status execute(const ApproveCommand&);
     base::Status execute(const CaptureCommand& command);

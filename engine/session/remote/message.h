@@ -76,7 +76,7 @@ using Message =
                  diagnosis::PodsListed, CaptureRequest, capture::PacketBatch>;
 
 /// Version of proto/remote.proto, and of the keys and values of the settings in a StartRequest.
-inline constexpr std::uint32_t kProtocolVersion = 9;
+inline constexpr std::uint32_t kProtocolVersion = 10;
 
 /// Start of the text line that a server sends first. streamVersion() follows.
 inline constexpr std::string_view kGreetingPrefix = "swimscope-stream ";

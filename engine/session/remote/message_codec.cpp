@@ -258,6 +258,7 @@ void map(Mapper& mapper, pb::PollCluster& pb, poller::PollCluster& value) {
 
 void map(Mapper& mapper, pb::SampleGossip& pb, poller::SampleGossip& value) {
     MAP_FIELD(per_second, perSecond);
+    MAP_FIELD(requires_udp, requiresUdp);
 }
 
 void map(Mapper& mapper, pb::CheckEndpoint& pb, poller::CheckEndpoint& value) {
@@ -266,6 +267,7 @@ void map(Mapper& mapper, pb::CheckEndpoint& pb, poller::CheckEndpoint& value) {
     MAP_FIELD(reverse_probe, reverseProbe);
     MAP_FIELD(versions, versions);
     MAP_FIELD(scope, scope);
+    MAP_IF_PRESENT(MAP_FIELD, allows_udp, allowsUdp);
 }
 
 void map(Mapper& mapper, pb::PollerCommand& pb, poller::PollerCommand& value) {
@@ -376,7 +378,7 @@ void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {
 
 void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
     // A remote session takes no CaptureCommand.
-    static_assert(std::variant_size_v<SessionCommand> == 23, "Map the new command");
+    static_assert(std::variant_size_v<SessionCommand> == 24, "Map the new command");
     MAP_ALTERNATIVE(join, JoinCommand);
     MAP_ALTERNATIVE(leave, LeaveCommand);
     MAP_ALTERNATIVE(members, MembersCommand);
@@ -398,6 +400,7 @@ void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
     MAP_ALTERNATIVE(approve, ApproveCommand);
     MAP_ALTERNATIVE(accept_join, AcceptJoinCommand);
     MAP_ALTERNATIVE(watch, WatchCommand);
+    MAP_ALTERNATIVE(test_udp, TestUdpCommand);
     MAP_ALTERNATIVE(poller, poller::PollerCommand);
     mapper.require(false);
 }

@@ -819,10 +819,10 @@ std::vector<Setting> makeMonitoringRows() {
                  "than 256"},
         {.key = "always_ping",
          .codec = bindField(&LiveSettings::alwaysPing, kFlag),
-         .routes = kNode | kStatus | kGui | kProfile | kRemote,
+         .routes = kNode | kStatus | kService | kGui | kProfile | kRemote,
          .sources = kEngines,
-         .help = "Keep pinging while observing, even if nodes of an unknown program can then miss "
-                 "broadcasts"},
+         .help = "Ping an unknown program over UDP while observing, although its nodes can then "
+                 "miss broadcasts"},
         {.key = "ping_rate",
          .codec = bindField(&LiveSettings::pingRate, RequestRateFormat{}),
          .routes = kRemote,

@@ -47,7 +47,6 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&connections.joinPrompt(), &JoinPrompt::openChanged, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::diagnosingChanged, this,
             &BannerController::refresh);
-    addPingBanner();
     refresh();
 }
 
@@ -82,27 +81,6 @@ void BannerController::addButtons(PageNavigator& navigator) {
             &ConnectionController::editCurrentConnection);
     connect(m_showHistory, &QAction::triggered, this,
             [&navigator] { navigator.showTab(Tab::Timeline); });
-}
-
-/// Stopped pings have their own banner, which neither hides a notice nor returns after one.
-void BannerController::addPingBanner() {
-    Banner* banner = m_widgets.addBanner(QStringLiteral("pingBanner"));
-    QAction* resume = banner->addButton("resumePings", tr("Resume pings"));
-    connect(resume, &QAction::triggered, this, [this] { m_connections.setAlwaysPing(true); });
-    connect(&m_status, &SessionStatus::changed, this, [this, banner, resume] {
-        const bool isLive = m_bridge.isRunning() && m_status.phase() != SessionStatus::Phase::Ended;
-        const bool isObserving = m_status.connectionState().mode == AccessMode::Observe;
-        QString text;
-        if (isLive && isObserving && m_status.cluster().arePingsStopped) {
-            text =
-                tr("Swimscope stopped its routine pings, because each ack uses up retransmissions "
-                   "of this program's broadcasts. Resume the pings only if the program relays "
-                   "broadcasts.");
-        }
-        setDisabledReason(*resume, m_status.commandBlockReason());
-        banner->setMessage(
-            {.severity = Banner::Severity::Info, .text = text, .isDismissible = true});
-    });
 }
 
 const diagnosis::EndpointDiagnosis* BannerController::findFailure() const {

@@ -38,7 +38,6 @@ private:
     /// Returns true if the current page has something to show although no node has responded.
     bool hasDataWithoutResponse() const;
     void addButtons(PageNavigator& navigator);
-    void addPingBanner();
     void refresh();
     void retry();
 

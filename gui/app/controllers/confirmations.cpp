@@ -2,9 +2,11 @@
 
 #include <QCoreApplication>
 
+#include "engine/diagnosis/status/udp_testing.h"
 #include "engine/events/connection_state.h"
 #include "engine/products/products.h"
 #include "gui/bridge/session_bridge.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/confirm_dialog.h"
 
@@ -166,6 +168,18 @@ bool confirmSendToNodes(const ConfirmationContext& cluster, int count, QWidget* 
              .arg(cluster.name),
          Confirmations::tr("The message cannot be recalled."), Confirmations::tr("Send"),
          cluster.production ? cluster.name : QString()},
+        window);
+}
+
+bool confirmUdpTest(QWidget* window) {
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Test UDP"),
+         Confirmations::tr("Ping the nodes over UDP?"),
+         Confirmations::tr("A node sends each broadcast only a few times, and an ack to Swimscope "
+                           "uses up one of those times. %1")
+             .arg(translatePhrase(diagnosis::describeUdpTestCost())),
+         Confirmations::tr("Test"),
+         {}},
         window);
 }
 

@@ -49,6 +49,8 @@ bool confirmSendToNodes(const ConfirmationContext& cluster, int count, QWidget* 
 /// Asks before measuring connectivity, because it sends UDP packets from an otherwise read-only
 /// session.
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window);
+/// Asks before a UDP test, and states what it can cost.
+bool confirmUdpTest(QWidget* window);
 enum class WindowChoice { Canceled, Current, New };
 /// Asks where to open another cluster while `window` monitors `currentCluster`.
 WindowChoice chooseWindow(const QString& currentCluster, QWidget* window);

@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <chrono>
 
+#include "gui/app/controllers/confirmations.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/compare/compare_page.h"
+#include "gui/pages/findings/finding_card.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/timeline/timeline_page.h"
@@ -34,6 +37,7 @@ PollingController::PollingController(SessionBridge& bridge, WindowMenus& menus,
       m_resume(m_banner->addButton("resumePolling", tr("Resume polling"))),
       m_includeSkipped(m_banner->addButton("includeSkipped", tr("Include these nodes"))) {
     addActions(menus);
+    addUdpTestAction(menus);
     SessionPages& pages = *widgets.pages;
     connect(&pages.compare(), &ComparePage::pollRequested, &bridge, &SessionBridge::pollNow);
     connect(&pages.timeline(), &TimelinePage::pollRequested, &bridge, &SessionBridge::pollNow);
@@ -84,6 +88,28 @@ void PollingController::addActions(WindowMenus& menus) {
             [this, limit] { m_bridge.setPolling({.rateLimit = limit}); },
             [this, limit] { return state().rateLimit == limit; });
     }
+}
+
+void PollingController::addUdpTestAction(WindowMenus& menus) {
+    const SessionStatus& status = m_bridge.status();
+    QAction* action = menus.add(
+        WindowMenus::Section::Mode, {"actionTestUdp", tr("&Test UDP…")},
+        [this] {
+            if (confirmUdpTest(m_banner->window())) {
+                m_bridge.submit(session::TestUdpCommand{});
+            }
+        },
+        [this, &status] {
+            return firstReason(
+                {reasonIf(!m_bridge.isMonitoring(),
+                          tr("Available only while connected to a real cluster")),
+                 status.commandBlockReason(),
+                 reasonIf(!status.isObserving(), tr("Available only in Observe mode")),
+                 reasonIf(!status.cluster().isUdpWithheld,
+                          tr("Available only while UDP is withheld from an unknown program"))});
+        });
+    m_widgets.pages->overview().setUdpTestAction(*action);
+    m_widgets.pages->timeline().details().setUdpTestAction(*action);
 }
 
 events::PollingState PollingController::state() const {

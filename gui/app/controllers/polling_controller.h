@@ -14,9 +14,9 @@ class SessionBridge;
 class WindowMenus;
 class WindowWidgets;
 
-/// Defines the controls for refresh, pause, the poll interval and the rate limit, and enables the
-/// buttons of the pages that depend on polling. The controls show the state that the session
-/// reports.
+/// Defines the controls for refresh, pause, the poll interval, the rate limit and the UDP test, and
+/// enables the buttons of the pages that depend on polling. The controls show the state that the
+/// session reports.
 class PollingController final : public QObject {
     Q_OBJECT
 
@@ -26,6 +26,7 @@ public:
 
 private:
     void addActions(WindowMenus& menus);
+    void addUdpTestAction(WindowMenus& menus);
     events::PollingState state() const;
     void refresh();
     /// Shows a banner while polling is paused or skips nodes, because the pages are incomplete.

@@ -30,7 +30,11 @@ QString rttText(const Node& node, base::WallTime) {
         return NodeColumns::tr("%1 (old)", "round-trip time")
             .arg(TextFormat::rtt(node.currentRtt()));
     }
-    return TextFormat::rtt(displayedRtt(node));
+    const std::optional<base::Duration> rtt = displayedRtt(node);
+    if (rtt && node.isRttOverTcp) {
+        return NodeColumns::tr("%1 (TCP)", "round-trip time").arg(TextFormat::rtt(rtt));
+    }
+    return TextFormat::rtt(rtt);
 }
 
 QString rttToolTip(const Node& node, base::WallTime now) {

@@ -113,6 +113,8 @@ struct NodeRecord {
     std::vector<RttSample> rtt;
     /// True from the stop of the routine pings until the first sample after they have resumed.
     bool isRttOld = false;
+    /// True if the latest sample was measured over TCP.
+    bool isRttOverTcp = false;
     /// At most kMaxStateSpans, oldest first.
     std::vector<StateSpan> history;
 

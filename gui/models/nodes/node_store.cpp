@@ -98,6 +98,7 @@ void NodeStore::apply(const events::FeedRecord& report) {
         setLocalName(start->started->name);
     } else if (const auto* state = report.asChangeOf(events::SessionUpdate::Part::Connection)) {
         m_isRefused = state->connection.kind == events::ConnectionState::Kind::Refused;
+        m_isObservingWithPings = state->connection.mode == events::AccessMode::Observe;
         if (const std::optional<int> index = indexOfLocalName()) {
             mutableAt(*index).isLocal = isLocalNode(at(*index));
             markTouched(*index);
@@ -222,7 +223,8 @@ void NodeStore::applyStatus(const events::StatusUpdate& event) {
         using diagnosis::Check;
         return check.kind == Check::Kind::Udp && check.state == Check::State::NotChecked;
     });
-    if (m_status->arePingsStopped || isUdpUnchecked) {
+    const bool pingsOverTcp = m_status->isUdpWithheld && m_isObservingWithPings;
+    if (isUdpUnchecked && !pingsOverTcp) {
         markRttsAsOld();
     }
     updateConnectionLoss();
@@ -502,7 +504,8 @@ void NodeStore::applyPing(const events::Ping& ping) {
     const base::WallTime time = toWallTime(ping.result.at);
     if (ping.kind == events::Ping::Kind::Result) {
         record.addSample({time, ping.result.rtt});
-        record.isRttOld = m_status->arePingsStopped;
+        record.isRttOld = false;
+        record.isRttOverTcp = ping.result.viaTcp;
     }
     if (ping.hasResponse()) {
         updateLastSeen(record, time);

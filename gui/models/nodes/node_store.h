@@ -131,6 +131,7 @@ private:
     Changes m_changes;
     std::optional<NodeName> m_localName;
     bool m_isRefused = false;
+    bool m_isObservingWithPings = false;
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.
     diagnosis::ClusterStatusRef m_status;

@@ -40,7 +40,7 @@ bool updateFromStatus(ClusterProperties& cluster, const diagnosis::ClusterStatus
     const bool hasNewDeployment =
         cluster.productId != status.productId || cluster.enginePod != status.enginePod;
     const bool hasNewCoverage =
-        cluster.skippedNodeCount != skipped || cluster.arePingsStopped != status.arePingsStopped;
+        cluster.skippedNodeCount != skipped || cluster.isUdpWithheld != status.isUdpWithheld;
     const bool hasChanged = hasNewPools || hasNewDeployment || hasNewCoverage;
     if (hasNewPools) {
         cluster.pools = status.pools;
@@ -48,7 +48,7 @@ bool updateFromStatus(ClusterProperties& cluster, const diagnosis::ClusterStatus
     cluster.productId = status.productId;
     cluster.enginePod = status.enginePod;
     cluster.skippedNodeCount = skipped;
-    cluster.arePingsStopped = status.arePingsStopped;
+    cluster.isUdpWithheld = status.isUdpWithheld;
     return hasChanged;
 }
 

@@ -31,7 +31,7 @@ struct ClusterProperties {
     /// See diagnosis::ClusterStatus.
     std::vector<diagnosis::PoolSummary> pools;
     int skippedNodeCount = 0;
-    bool arePingsStopped = false;
+    bool isUdpWithheld = false;
     std::string enginePod;
 
     /// Returns the detected product, or else that of `application`.

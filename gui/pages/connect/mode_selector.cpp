@@ -18,7 +18,7 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     m_tcpOnly = makeWidget<QCheckBox>(m_observe.frame, QStringLiteral("tcpOnly"));
     m_tcpOnly->setText(tr("TCP only"));
     m_tcpOnly->setToolTip(
-        tr("Poll over TCP and ping a node over UDP only if its poll fails. RTT is not measured."));
+        tr("Poll over TCP and ping a node only if its poll fails. RTT is not measured."));
     m_observe.frame->layout()->addWidget(m_tcpOnly);
     connect(m_tcpOnly, &QCheckBox::toggled, this, &ModeSelector::modeChanged);
     m_join = makeCard("Join", "join");
@@ -42,7 +42,7 @@ ModeSelector::ModeSelector(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Mode"));
     setTexts(m_observe, tr("Observe"),
              tr("Polls and pings the nodes without joining. Swimscope does not appear in member "
-                "lists, but its pings use up a few retransmissions."));
+                "lists."));
     setTexts(m_join, tr("Join"),
              tr("Joins as a node that can send broadcasts. Swimscope appears in member lists and "
                 "delegate calls, and uses up retransmissions."));

@@ -10,6 +10,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
+#include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/summary/headline.h"
 #include "gui/models/common/engine_text.h"
@@ -175,8 +176,15 @@ void FindingCard::refresh() {
     RowMenu::updateAcknowledgeButton(*m_acknowledge, acknowledgment);
     listFindings(incident, span);
     const base::Phrase& advice = isLead ? incident.advice : finding.advice;
-    m_advice->setLines(
-        {span.isResolved ? QString() : translatePhrase(m_model.domain().shorten(advice))});
+    QList<ListSection::Item> actions;
+    if (!span.isResolved && !advice.empty()) {
+        actions << ListSection::Item{translatePhrase(m_model.domain().shorten(advice))};
+        const bool canTest = m_udpTest != nullptr && m_udpTest->isEnabled();
+        if (canTest && diagnosis::needsUdpToDecide(finding.candidates)) {
+            actions.front().action = m_udpTest;
+        }
+    }
+    m_advice->setItems(actions);
     m_candidates->setLines(translatePhrase(diagnosis::formatCandidates(finding.candidates)));
     showTimes(span);
     m_evidence->setHeading(span.isResolved ? tr("Evidence at the time") : tr("Evidence"));
@@ -245,6 +253,11 @@ void FindingCard::setPollEnabled(bool enabled) {
     setDisabledReason(
         *m_recheck,
         reasonIf(!enabled, tr("Cannot check again because Swimscope is not polling the cluster")));
+}
+
+void FindingCard::setUdpTestAction(QAction& action) {
+    m_udpTest = &action;
+    connect(&action, &QAction::enabledChanged, this, &FindingCard::refresh);
 }
 
 void FindingCard::setAcknowledgeDisabledReason(const QString& reason) {

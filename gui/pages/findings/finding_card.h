@@ -33,6 +33,8 @@ public:
     /// Shows the finding with this ID, or the lead if the incident has no such finding.
     void selectFinding(const QString& id);
     void setPollEnabled(bool enabled);
+    /// Sets the action that is offered, while it is enabled, if UDP would decide on the cause.
+    void setUdpTestAction(QAction& action);
     /// Disables the Acknowledge button with `reason` as its tooltip. An empty string enables it.
     void setAcknowledgeDisabledReason(const QString& reason);
 
@@ -66,6 +68,7 @@ private:
     QPushButton* m_show;
     QPushButton* m_acknowledge;
     QAction* m_recheck;
+    QAction* m_udpTest = nullptr;
     QLabel* m_count;
     QComboBox* m_findings;
     ListSection* m_advice;

@@ -1,6 +1,8 @@
 #include "gui/pages/findings/list_section.h"
 
+#include <QAction>
 #include <QLabel>
+#include <QPushButton>
 
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
@@ -46,6 +48,8 @@ void ListSection::setItems(const QList<Item>& items) {
         row.bullet->setVisible(!item.glyph && items.size() > 1);
         row.text->setText(item.text);
         setTextOrHide(*row.detail, item.detail);
+        row.link->setText(item.action != nullptr ? item.action->iconText() : QString());
+        row.link->setVisible(item.action != nullptr);
         row.widget->setVisible(i < items.size());
     }
     setVisible(!items.isEmpty());
@@ -65,12 +69,20 @@ void ListSection::addRow() {
     const QString name = objectName() + QString::number(m_rows.size());
     auto* widget = new QWidget(this);
     const Row row{
-        widget, makeLineGlyph(widget),
+        widget,
+        makeLineGlyph(widget),
         makeLabel(widget, name + QStringLiteral("Bullet"), FontRole::Body, "secondary"),
         new WrappingLabel(widget, name),
-        new WrappingLabel(widget, name + QStringLiteral("Detail"), FontRole::Small, "secondary")};
+        new WrappingLabel(widget, name + QStringLiteral("Detail"), FontRole::Small, "secondary"),
+        makeButton(widget, name + QStringLiteral("Link"), "link")};
+    connect(row.link, &QPushButton::clicked, this, [this, index = m_rows.size()] {
+        if (QAction* action = m_items.value(index).action) {
+            action->trigger();
+        }
+    });
     row.bullet->setText(QStringLiteral("•"));
-    QLayout* text = makeColumnLayout(nullptr, {row.text, row.detail}, {.spacing = 1});
+    QLayout* text = makeColumnLayout(nullptr, {row.text, row.detail, {row.link, 0, Qt::AlignLeft}},
+                                     {.spacing = 1});
     makeRowLayout(widget, {{row.glyph, 0, Qt::AlignTop}, {row.bullet, 0, Qt::AlignTop}, {text, 1}},
                   {.spacing = 8});
     layout()->addWidget(widget);

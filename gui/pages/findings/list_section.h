@@ -6,7 +6,9 @@
 
 #include "gui/widgets/style/state_glyph.h"
 
+class QAction;
 class QLabel;
+class QPushButton;
 
 namespace swimscope::gui {
 
@@ -22,6 +24,8 @@ public:
         QString glyphName{};
         /// Secondary text below `text`.
         QString detail{};
+        /// Offered as a link below the texts. Must outlive the section.
+        QAction* action = nullptr;
 
         bool operator==(const Item&) const = default;
     };
@@ -40,6 +44,7 @@ private:
         QLabel* bullet;
         WrappingLabel* text;
         WrappingLabel* detail;
+        QPushButton* link;
     };
 
     void addRow();

@@ -221,6 +221,11 @@ QString OverviewView::summarize() const {
     return tr("No active incidents");
 }
 
+void OverviewView::setUdpTestAction(QAction& action) {
+    m_udpTest = &action;
+    connect(&action, &QAction::enabledChanged, this, &OverviewView::refresh);
+}
+
 void OverviewView::showHeadlineAdvice() {
     const int row = findHeadlineRow();
     QString advice;
@@ -287,7 +292,12 @@ void OverviewView::showChecks() {
     if (const diagnosis::ClusterStatusRef& status = m_findings.status()) {
         for (const diagnosis::Check& check : status->checks) {
             if (check.name != "broadcasts") {
-                add(makeCheckItem(check));
+                ListSection::Item item = makeCheckItem(check);
+                const bool canTest = m_udpTest != nullptr && m_udpTest->isEnabled();
+                if (canTest && check.kind == diagnosis::Check::Kind::Udp) {
+                    item.action = m_udpTest;
+                }
+                add(item);
             } else if (!m_session.isDemo()) {
                 untestedBroadcasts = &check;
             }

@@ -28,6 +28,8 @@ public:
                  QWidget* parent = nullptr);
     /// Sets the action that is offered below the check of the broadcasts.
     void setCaptureAction(QAction& action);
+    /// Sets the action that is offered below the check of UDP while it is enabled.
+    void setUdpTestAction(QAction& action);
 
 Q_SIGNALS:
     void findingRequested(const QString& id);
@@ -75,6 +77,7 @@ private:
     ListSection* m_checks;
     QPushButton* m_showLost;
     CaptureOffer* m_capture;
+    QAction* m_udpTest = nullptr;
 };
 
 }  // namespace swimscope::gui

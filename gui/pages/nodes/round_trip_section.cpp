@@ -66,7 +66,7 @@ TimeSeries toRttSeries(const std::vector<RttSample>& samples, base::WallTime ori
 
 RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("rttSection"));
-    QLabel* title = makeLabel(this, QStringLiteral("rttTitle"), FontRole::SmallStrong, "secondary");
+    m_title = makeLabel(this, QStringLiteral("rttTitle"), FontRole::SmallStrong, "secondary");
     m_latest = makeLabel(this, QStringLiteral("rttLatest"), FontRole::Page);
     m_statistics = makeParagraph(this, QStringLiteral("rttNumbers"), FontRole::Small, "secondary");
     m_chart = makeWidget<TimeSeriesChart>(this, QStringLiteral("rttChart"));
@@ -77,12 +77,12 @@ RoundTripSection::RoundTripSection(QWidget* parent) : QWidget(parent) {
         },
         1);
     setScaledHeight(*m_chart, kRttChartHeight);
-    makeColumnLayout(this, {title, m_latest, m_statistics, Spacing{4}, m_chart}, {.spacing = 2});
-    title->setText(tr("Round-trip time"));
+    makeColumnLayout(this, {m_title, m_latest, m_statistics, Spacing{4}, m_chart}, {.spacing = 2});
 }
 
 void RoundTripSection::showNode(const NodeRecord& record,
                                 const std::optional<NodeHistory>& recorded, base::WallTime now) {
+    m_title->setText(record.isRttOverTcp ? tr("Round-trip time over TCP") : tr("Round-trip time"));
     std::vector<RttSample> samples = recorded ? recorded->rtt : record.rtt;
     if (recorded) {
         m_chart->setSeries({toRttSeries(samples, base::WallTime(), recorded->gaps)},

@@ -25,6 +25,7 @@ public:
 private:
     static QString formatStatistics(const RttSummary& summary, std::optional<double> lossPercent);
 
+    QLabel* m_title;
     QLabel* m_latest;
     QLabel* m_statistics;
     TimeSeriesChart* m_chart;

@@ -54,7 +54,7 @@ ClusterStatus makeRandomStatus(test::ValueGenerator& values) {
          status.pendingNodes, status.probeRequests, status.pools, status.productId,
          status.mergedState, status.enginePod, status.isEnginePodIsolated, status.isForwarded,
          status.checks, status.skippedNodeCount, status.failedPollCount, status.headline,
-         status.undecidedUntil, status.arePingsStopped);
+         status.undecidedUntil, status.isUdpWithheld);
     status.successors[values.make<std::string>()] = values.make<std::string>();
     status.podNames[values.make<std::string>()] = values.make<std::string>();
     status.stateVersions[diagnosis::ObserverKey(values.make<std::string>())] =

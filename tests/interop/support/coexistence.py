@@ -7,6 +7,7 @@ documents it."""
 
 import dataclasses
 import re
+import signal
 
 from support.harness import JsonProcess, built
 from support.peers import PORT, endpoint
@@ -17,9 +18,6 @@ from support.strict_cluster import (NODE_COUNT, SETTLE_TICKS, STRANGER, ControlF
 # and a ping calls AckPayload.
 ROUTINE_CALLBACKS = {"AckPayload", "LocalState(join=false)", "MergeRemoteState(member)",
                      "NotifyAlive(member)", "NotifyPingComplete(member)"}
-# A session takes the broadcasts in the responses to its first probes. These are at most a ping and
-# a reverse probe of each node, and an indirect probe of each link.
-FIRST_PROBES = 2 * NODE_COUNT + NODE_COUNT * (NODE_COUNT - 1)
 # The checks before a join take an ack, and the ping and the nack of a reverse probe.
 JOIN_CHECK_PACKETS = 3
 # The purposes of the steps, which a control with a restrictive Config can fail to achieve.
@@ -58,10 +56,6 @@ class Variant:
     findings: tuple = ()
     # A pattern for the true reason why Swimscope cannot send, or does not become or remain a member.
     reason: str = ""
-    # The number of packets with broadcasts that a session may take before it stops its pings.
-    max_observed_packets: int = FIRST_PROBES
-    # The same for a single status run, which pings all nodes at once. None if it is no higher.
-    max_status_packets: int | None = None
     # True if a join without --force must wait for consent.
     needs_consent: bool = False
     # True if the stranger also edits its metadata.
@@ -223,9 +217,9 @@ class VariantRun:
     def run(self):
         """Raises ControlFailure if the variant is broken by itself."""
         self._settle()
-        self._run_step("status", self._status,
-                       self._variant.max_status_packets or self._variant.max_observed_packets)
-        self._run_step("observe", self._observe, self._variant.max_observed_packets)
+        self._run_step("status", self._status, 0)
+        self._run_step("doctor", self._doctor, 0)
+        self._run_step("observe", self._observe, 0)
         self._run_step("observe-tcp", lambda step: self._observe(step, "--tcp-only", rounds=3), 0)
         self._run_step("message", self._send_messages, 0)
         if self._variant.needs_consent:
@@ -259,11 +253,22 @@ class VariantRun:
             if cause not in self._variant.findings:
                 self._fail(step, f"Swimscope reports {cause}: {text}")
 
+    def _check_no_udp(self, step, traffic):
+        if traffic["packetsSent"]:
+            self._fail(step, f"Swimscope sent {traffic['packetsSent']} UDP packets")
+
+    def _doctor(self, step):
+        process = self._start("doctor")
+        process.wait_exit()
+        _, report = process.wait_event("report")
+        self._check_no_udp(step, report["traffic"])
+
     def _status(self, step):
         process = self._start("status")
         process.wait_exit()
         _, report = process.wait_event("report")
         self._check_warnings(step, process)
+        self._check_no_udp(step, report["traffic"])
         alive = [verdict for verdict in report["verdicts"] if verdict["verdict"] == "alive"]
         if len(alive) != NODE_COUNT or not (report["ok"] or self._variant.findings):
             self._fail(step, f"Swimscope reports {len(alive)} alive nodes: {report['text']}")
@@ -271,8 +276,11 @@ class VariantRun:
     def _observe(self, step, *options, rounds=POLL_ROUNDS):
         process = self._start("status", "--watch", "1s", *options)
         process.wait(lambda e: e["event"] == "poll" and e["round"] >= rounds, f"{rounds} rounds")
-        process.kill()
+        process.signal(signal.SIGINT)
+        process.wait_exit()
         self._check_warnings(step, process)
+        if "--always-ping" not in options:
+            self._check_no_udp(step, process.events("traffic")[-1])
 
     def _send_messages(self, step):
         for transport, options in (("tcp", ()), ("udp", ("--udp",))):

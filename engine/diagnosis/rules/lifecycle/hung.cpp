@@ -46,7 +46,7 @@ Rule makeHungRule() {
         .node = {.requiresAll = {ProcessSilent},
                  .excludedBy = kSilenceExclusions,
                  .report = reportHungNode},
-        .endpoint = {.requiresAll = {Unresponsive},
+        .endpoint = {.requiresAll = {Unresponsive, NoAck},
                      .excludedBy = {UdpAck, TcpAck, Forbidden, Http, Tls, Dskit, ConnectsFail},
                      .report = describeHungProcess},
         .groupTitle = base::Template<2>("{0} nodes hung: {1}"),

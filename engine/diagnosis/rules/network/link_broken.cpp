@@ -8,8 +8,12 @@ namespace swimscope::diagnosis {
 namespace {
 
 /// Reports repeated mutual suspicions, if no probe has tested the links and no node has a fault
-/// that explains them.
+/// that explains them. While a UDP test could decide, the rule `flapping` reports them and offers
+/// it.
 void reportUntestedLinks(const RuleContext& context, Reporter& out) {
+    if (context.store.isUdpWithheld) {
+        return;
+    }
     const Facts& cluster = context.evidence.cluster;
     const auto hasOtherCause = [](const auto& entry) {
         return entry.second.facts.hasAny({Fact::PingLoss, Fact::NoAck, Fact::PathSlow,

@@ -284,7 +284,7 @@ io::Task<> JoinChecks::checkUdp(JoinFacts& facts, bool samplesAck, bool checksIn
     std::optional<ScopedProbe> pings;
     std::optional<ScopedProbe> reverseProbes;
     if (samplesAck) {
-        pings.emplace(m_monitor, poller::SampleGossip{});
+        pings.emplace(m_monitor, poller::SampleGossip{.requiresUdp = true});
     }
     if (checksInbound) {
         reverseProbes.emplace(m_monitor, poller::RunReverseProbes{.interval = kReverseProbeInterval,
@@ -315,7 +315,11 @@ io::Task<> JoinChecks::awaitRiskChange(const events::JoinPlan& plan) {
         const base::Duration interval =
             std::ssize(m_monitor.status().members) * kReverseProbeInterval;
         std::optional<ScopedProbe> probes;
-        if (!m_monitor.probes().arePingsStopped()) {
+        // A confirmed join must recover from an outage. If UDP has never worked, further probes
+        // would only take broadcasts.
+        const bool mayRecover =
+            !risks.contains(Risk::UnknownProgram) && m_monitor.probes().hasReceivedAck();
+        if (mayRecover || !m_monitor.probes().isUdpWithheld()) {
             probes.emplace(m_monitor, poller::RunReverseProbes{.interval = interval,
                                                                .measuresTimeout = false});
         }

@@ -335,17 +335,6 @@ std::optional<base::Phrase> describeSharedIpRisk(const ProgramRows& peers,
     return risk;
 }
 
-base::Phrase describeBroadcastRisk(bool hasSeenBroadcast) {
-    if (hasSeenBroadcast) {
-        return base::phrase(
-            "The program sends broadcasts and can lose some, because the local node does not relay "
-            "them.");
-    }
-    return base::phrase(
-        "If the program sends broadcasts, such as forwarded writes, it can lose some, because the "
-        "local node does not relay them.");
-}
-
 /// Returns the risks that apply to a plain memberlist program with the live nodes `peers`, the
 /// main risk first.
 DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& facts,
@@ -357,7 +346,10 @@ DetectedRisks detectProgramRisks(const LiveSettings& settings, const JoinFacts& 
     addFieldRisks(risks, peers, meta);
     // The broadcasts of a single node have no other recipient.
     if (peers.size() != 1) {
-        addRisk(risks, RiskKind::UnknownProgram, describeBroadcastRisk(facts.hasSeenBroadcast));
+        addRisk(risks, RiskKind::UnknownProgram,
+                base::phrase("If the program sends broadcasts, such as forwarded writes, it can "
+                             "lose some, because the "
+                             "local node does not relay them."));
     }
     addRisk(risks, RiskKind::UnknownProgram,
             base::phrase("The program may assign work to the local node."));
@@ -452,8 +444,7 @@ DetectedRisks detectAllRisks(const SessionConfig& config, const JoinFacts& facts
                              const NodeSetup& setup) {
     DetectedRisks risks = detectRisks(config, facts, setup);
     for (const poller::MemberViewRef& view : facts.otherViews) {
-        const JoinFacts other{
-            .view = view, .address = facts.address, .hasSeenBroadcast = facts.hasSeenBroadcast};
+        const JoinFacts other{.view = view, .address = facts.address};
         for (events::JoinRisk& risk : detectRisks(config, other, setup)) {
             const auto isSame = [&risk](const events::JoinRisk& listed) {
                 return listed.kind == risk.kind && listed.fields == risk.fields &&

@@ -49,8 +49,6 @@ struct JoinFacts {
     bool isUdpBlocked = false;
     /// See JoinCrashDetector::hasSuspectedCrash().
     bool hasSuspectedCrash = false;
-    /// See ClusterMonitor::hasSeenBroadcast().
-    bool hasSeenBroadcast = false;
 };
 
 /// The values that a local node presents to its peers. See events::JoinPlan.

@@ -285,7 +285,6 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::checkAndPlan(
     const bool checksInbound =
         !isUdpWaived && !hasPeers() && poller::supportsReverseProbes(view->rows);
     co_await m_checks.checkUdp(facts, samplesAck, checksInbound);
-    facts.hasSeenBroadcast = m_monitor.hasSeenBroadcast();
     if (hasPeers()) {
         facts.fixedSetup = m_node->setup();
     } else {
@@ -934,7 +933,6 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
 JoinFacts JoinSupervisor::currentFacts() const {
     JoinFacts facts = m_facts;
     facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
-    facts.hasSeenBroadcast = m_monitor.hasSeenBroadcast();
     if (m_node) {
         facts.fixedSetup = m_node->setup();
     }

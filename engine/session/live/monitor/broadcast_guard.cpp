@@ -2,59 +2,42 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/app_protocols/member_role.h"
+#include "engine/products/products.h"
 
 namespace swimscope::session {
 
-bool BroadcastGuard::applies(Situation situation) const {
-    return situation.isUnknownProgram && !m_settings.alwaysPing;
+namespace {
+
+bool isKnownProduct(const diagnosis::Product& product) {
+    return &product != &products::all().plain();
 }
 
-bool BroadcastGuard::isObserving(Situation situation) const {
-    if (m_settings.mode == AccessMode::Join) {
-        return !situation.hasLocalNode &&
-               m_outbox.connection().kind == events::ConnectionState::Kind::Refused;
-    }
-    return m_settings.mode == AccessMode::Observe;
+/// A dead node counts too, because it may still run.
+bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
+    return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
+        return app_protocols::isSwimscope(row.identity->meta());
+    });
 }
 
-void BroadcastGuard::detectMissingAcks(Situation situation) {
-    if (situation.hasLocalNode) {
-        m_hasMissedAcks = false;
-    }
-    if (m_hasMissedAcks || !isObserving(situation) || !applies(situation)) {
-        return;
-    }
-    // The diagnosis of one node needs a ping series.
-    const bool isDecided =
-        std::ranges::count(m_analyzer.status().findings, diagnosis::CauseCode::UdpBlocked,
-                           &diagnosis::Finding::cause) > 0;
-    const bool haveAllFailed =
-        m_analyzer.isUdpUnavailable() && (m_probes.liveCount() > 1 || isDecided);
-    const bool hasOneFailed = isDecided && m_analyzer.hasNodeThatAcksOnlyPeers();
-    const bool hasJoinCheckFailed =
-        !m_probes.hasReceivedAck() &&
-        m_outbox.connection().plan->hasRisk(events::JoinRisk::Kind::InboundUdp);
-    m_hasMissedAcks = haveAllFailed || hasOneFailed || hasJoinCheckFailed;
+}  // namespace
+
+bool relaysBroadcasts(const poller::MemberView& view) {
+    const diagnosis::ProductList& products = products::all();
+    return isKnownProduct(products.findProduct(products.detectState(view))) ||
+           listsOnlySwimscopeNodes(view);
 }
 
-StoppedProbes BroadcastGuard::selectStoppedProbes(Situation situation) const {
-    if (!applies(situation)) {
-        return StoppedProbes::None;
-    }
-    const bool isJoining = m_settings.mode == AccessMode::Join && !isObserving(situation);
-    if (isJoining && (situation.hasLocalNode || !m_probes.arePingsStopped())) {
-        return StoppedProbes::None;
-    }
-    if (m_hasMissedAcks) {
-        return StoppedProbes::All;
-    }
-    return m_hasSeenBroadcast ? StoppedProbes::Routine : StoppedProbes::None;
+BroadcastGuard::BroadcastGuard(const LiveSettings& settings)
+    : m_settings(settings), m_isRelaying(isKnownProduct(products::all().find(settings.app))) {}
+
+void BroadcastGuard::handleView(const poller::MemberView& view, const diagnosis::Product& product) {
+    m_hasOnlySwimscopeNodes = m_hasOnlySwimscopeNodes && listsOnlySwimscopeNodes(view);
+    m_isRelaying = isKnownProduct(product) || m_hasOnlySwimscopeNodes;
 }
 
-bool BroadcastGuard::awaitsFirstAck(Situation situation) const {
-    const bool areSeveralSilent = !m_probes.hasReceivedAck() && m_probes.liveCount() > 1;
-    return areSeveralSilent && applies(situation) && isObserving(situation);
+bool BroadcastGuard::allowsUdpAnywhere() const {
+    return m_settings.alwaysPing || isKnownProduct(products::all().find(m_settings.app));
 }
 
 }  // namespace swimscope::session

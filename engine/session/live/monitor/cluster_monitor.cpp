@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/app_protocols/incoming.h"
-#include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/diagnosis/status/cluster_status.h"
 #include "engine/diagnosis/status/member_conversion.h"
@@ -29,12 +28,6 @@ diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& c
         result.advice = base::phrase("Set the application to auto-detect.");
     }
     return result;
-}
-
-bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
-    return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
-        return !wire::isLiveState(row.state) || app_protocols::isSwimscope(row.identity->meta());
-    });
 }
 
 }  // namespace
@@ -104,13 +97,12 @@ void ClusterMonitor::tick(base::Instant now) {
     }
     m_outbox.setProduct(m_analyzer.product());
     m_polls.tick(now, status());
-    m_guard.detectMissingAcks(describeSituation());
-    updateUdpProbing(now);
     updateAddresses(now);
     m_probes.tick(now);
+    updateUdpProbing(now);
     m_raft.tick(now);
-    m_dispatcher.tick(now, status(), canDiagnoseOverUdp());
-    if (canDiagnoseOverUdp()) {
+    m_dispatcher.tick(now, status(), m_probes.canSendUdpProbes());
+    if (m_probes.canSendUdpProbes()) {
         m_nameConflicts.tick(now);
     }
 }
@@ -130,6 +122,13 @@ void ClusterMonitor::resumePolling(base::Instant now) {
 void ClusterMonitor::pollNow(base::Instant now) {
     resumePolling(now);
     m_polls.requestPoll();
+}
+
+void ClusterMonitor::testUdp(base::Instant now) {
+    pollNow(now);
+    m_probes.testUdp(now);
+    m_seedChecker.reset();
+    updateUdpProbing(now);
 }
 
 void ClusterMonitor::setMode(base::Instant now, AccessMode mode) {
@@ -154,14 +153,12 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
         m_poller.poller().setRateLimit(now, static_cast<double>(settings.rateLimit));
         m_poller.transport().flush();
     }
-    if (command.alwaysPing) {
-        m_guard.clearMissingAcks();
-        updateUdpProbing(now);
-    }
+    updateUdpProbing(now);
     const bool wasPaused = m_polls.isPaused();
     m_polls.setPaused(command.paused.value_or(wasPaused));
     if (m_polls.isPaused() && !wasPaused) {
         submitInternal(poller::StopPolling{});
+        updateUdpProbing(now);
         m_analyzer.pause(now);
     } else if (command.interval || wasPaused) {
         m_polls.restart();
@@ -175,12 +172,6 @@ events::PollingState ClusterMonitor::configurePolling(base::Instant now,
 }
 
 void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand command) {
-    auto* sample = std::get_if<poller::SampleGossip>(&command);
-    // A new rate does not restart stopped pings. The checks of a join need their pings.
-    if (sample && m_probes.arePingsStopped() && m_config.settings.mode != AccessMode::Join) {
-        // A negative rate stops the pings.
-        sample->perSecond = -1;
-    }
     m_probes.handleCommand(id, command);
     if (auto* poll = std::get_if<poller::PollCluster>(&command)) {
         if (poll->anySubnet) {
@@ -190,6 +181,10 @@ void ClusterMonitor::submit(poller::PollerCommandId id, poller::PollerCommand co
     } else if (auto* check = std::get_if<poller::CheckEndpoint>(&command)) {
         if (check->reverseProbe || m_config.settings.mode == AccessMode::Join) {
             check->versions = announcedVersions(m_config.settings, m_isSerf);
+        }
+        // The user can enter an address of any cluster.
+        if (id < kInternalIds && !check->allowsUdp) {
+            check->allowsUdp = m_guard.allowsUdpAnywhere();
         }
     }
     m_poller.submit(id, std::move(command));
@@ -223,6 +218,7 @@ void ClusterMonitor::attachLocalNode(base::Instant now, const std::string& name,
     m_analyzer.apply(now, diagnosis::LocalNodeStarted{name});
     m_poller.poller().setLocalNode(address, std::move(readView));
     m_polls.setLocalNode(address);
+    updateUdpProbing(now);
     m_polls.restart();
 }
 
@@ -232,6 +228,7 @@ void ClusterMonitor::detachLocalNode(base::Instant now) {
     m_analyzer.apply(now, diagnosis::LocalNodeStopped{
                               hasLocalNode() ? m_polls.localNode()->toString() : std::string()});
     m_polls.setLocalNode(std::nullopt);
+    updateUdpProbing(now);
     // The analyzer identifies nodes by name, so removing the local node also removes another node
     // that uses the same name. Poll again to restore that node. An immediate evaluation would
     // report a local node that is only being replaced as left or dead.
@@ -248,11 +245,7 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
         handleEvent(now, std::move(event), output);
     }
     m_poller.poller().takeGossip(output.gossip);
-    const bool hasUserMessage = m_poller.poller().takeUserMessageCount() > 0;
     if (!hasLocalNode()) {
-        if (hasUserMessage) {
-            handlePiggybackedMessage(now);
-        }
         output.gossip.clear();
     }
     m_raft.drain(now);
@@ -275,7 +268,7 @@ bool ClusterMonitor::isFromIgnoredNode(const poller::PollerEvent& event) const {
 }
 
 void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, Output& output) {
-    if (isFromIgnoredNode(event)) {
+    if (isFromIgnoredNode(event) || isUnwantedSample(event)) {
         return;
     }
     if (std::holds_alternative<poller::PollProgress>(event) && m_history.isAwaitingClient()) {
@@ -291,7 +284,6 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
         m_probes.handleEvent(now, event);
     } else if (!m_polls.isPaused()) {
         // A round starts the continuous probes, which must not outlast a refresh during a pause.
-        updateUdpProbing(now);
         m_probes.handleEvent(now, event);
     }
     m_polls.handleEvent(event);
@@ -317,6 +309,8 @@ void ClusterMonitor::handleFetch(base::Instant now, poller::PollerEvent event, O
     const poller::MemberViewRef& view = std::get<poller::FetchSucceeded>(event).view;
     if (!isForeignCluster(*view)) {
         m_analyzer.handle(now, event);
+        m_guard.handleView(*view, m_analyzer.product());
+        updateUdpProbing(now);
         m_history.handleView(now, *view);
         m_outbox.setProduct(m_analyzer.product());
     } else if (std::string owner = findOnlyNodeAt(status(), view->address); !owner.empty()) {
@@ -503,29 +497,11 @@ bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
            !m_analyzer.isRegisteredInstance(view);
 }
 
-bool ClusterMonitor::isUnknownProgram() const {
-    // Detecting a product requires a member list.
-    return m_lastView && !m_config.settings.isDemo() &&
-           &m_analyzer.product() == &products::all().plain();
-}
-
-BroadcastGuard::Situation ClusterMonitor::describeSituation() const {
-    return {.isUnknownProgram = isUnknownProgram(), .hasLocalNode = hasLocalNode()};
-}
-
-void ClusterMonitor::handlePiggybackedMessage(base::Instant now) {
-    const bool isTcpOnly = m_config.settings.mode == AccessMode::ObserveTcp;
-    if (hasSeenBroadcast() || isTcpOnly || !m_polls.isRunning()) {
-        return;
-    }
-    if (isUnknownProgram() && !listsOnlySwimscopeNodes(*m_lastView)) {
-        m_guard.handleBroadcast();
-        updateUdpProbing(now);
-    }
-}
-
-bool ClusterMonitor::canDiagnoseOverUdp() const {
-    return m_probes.canSendUdpProbes() && !m_guard.awaitsFirstAck(describeSituation());
+bool ClusterMonitor::isUnwantedSample(const poller::PollerEvent& event) const {
+    const auto* ping = std::get_if<poller::PingCompleted>(&event);
+    const bool usesSamples =
+        m_config.settings.mode == AccessMode::Observe && m_probes.isUdpWithheld();
+    return ping && ping->isTcpSample && !usesSamples;
 }
 
 void ClusterMonitor::startSamplingIfObserving() {
@@ -535,28 +511,9 @@ void ClusterMonitor::startSamplingIfObserving() {
 }
 
 void ClusterMonitor::updateUdpProbing(base::Instant now) {
-    const LiveSettings& settings = m_config.settings;
-    const StoppedProbes stopped = m_guard.selectStoppedProbes(describeSituation());
-    const bool canProbe = settings.autoStart && settings.mode != AccessMode::ObserveTcp &&
-                          stopped != StoppedProbes::All;
-    m_analyzer.apply(now, diagnosis::UdpProbingChanged{canProbe, stopped != StoppedProbes::None});
-    if (stopped == m_probes.stoppedProbes()) {
-        return;
-    }
-    m_probes.setStoppedProbes(stopped);
-    if (stopped == StoppedProbes::All) {
-        notifyOnce(events::SessionNotice::Severity::Warning,
-                   base::phrase("Swimscope stopped its UDP probes, because their acks do not "
-                                "arrive. Acks carry this program's broadcasts, which are then "
-                                "lost. Resume the pings to test UDP again."));
-    } else if (stopped == StoppedProbes::Routine) {
-        notifyOnce(
-            events::SessionNotice::Severity::Info,
-            base::phrase("Swimscope stopped its routine pings, because nodes could otherwise miss "
-                         "broadcasts. RTT and UDP are not measured unless the pings are resumed."));
-    } else if (m_polls.isRunning()) {
-        startSamplingIfObserving();
-    }
+    m_probes.setUdpAllowed(m_guard.allowsUdp(hasLocalNode()));
+    const bool canProbe = m_config.settings.autoStart && m_probes.canSendUdpProbes();
+    m_analyzer.apply(now, diagnosis::UdpProbingChanged{canProbe, m_probes.isUdpWithheld()});
 }
 
 void ClusterMonitor::updateAddresses(base::Instant now) {

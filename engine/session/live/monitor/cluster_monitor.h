@@ -50,8 +50,6 @@ public:
     Output drain(base::Instant now);
     /// Returns when LiveAnalyzer::evaluate() must be called.
     std::optional<base::Instant> deadline() const { return m_analyzer.deadline(); }
-    /// Returns true once an ack of an unknown program has carried a broadcast.
-    bool hasSeenBroadcast() const { return m_guard.hasSeenBroadcast(); }
     /// Stops all automatic requests for good and closes the analyzer.
     void close(base::Instant now);
 
@@ -59,6 +57,8 @@ public:
     void setMode(base::Instant now, AccessMode mode);
     /// Starts a poll round and ends a pause. Joining and leaving depend on current member lists.
     void pollNow(base::Instant now);
+    /// Starts a UDP test and ends a pause. See TestUdpCommand.
+    void testUdp(base::Instant now);
     /// Applies a validated command, and reports and returns the resulting state.
     events::PollingState configurePolling(base::Instant now, const SetPollingCommand& command);
     /// Queues a poller command. Its result is reported like that of any other session command.
@@ -109,12 +109,8 @@ private:
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
     bool isForeignCluster(const poller::MemberView& view) const;
-    bool isUnknownProgram() const;
-    BroadcastGuard::Situation describeSituation() const;
-    /// Handles a user message that a node has attached to an ack for the poller.
-    void handlePiggybackedMessage(base::Instant now);
-    /// Returns true if the UDP probes that the analyzer requests may be sent.
-    bool canDiagnoseOverUdp() const;
+    /// Returns true for an RTT sample over TCP, unless Observe mode measures the RTT that way.
+    bool isUnwantedSample(const poller::PollerEvent& event) const;
     /// Applies the decision of the BroadcastGuard.
     void updateUdpProbing(base::Instant now);
     /// Starts the pings of Observe mode, unless polling is paused or no node has responded yet.
@@ -131,7 +127,7 @@ private:
     PollSchedule m_polls;
     HistoryRestorer m_history;
     ProbeSchedule m_probes;
-    BroadcastGuard m_guard{m_config.settings, m_analyzer, m_probes, m_outbox};
+    BroadcastGuard m_guard{m_config.settings};
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
     NameConflictChecker m_nameConflicts{m_poller};

@@ -48,7 +48,6 @@ public:
         return m_analyzer.isRegisteredInstance(view);
     }
     bool isUdpUnavailable() const { return m_analyzer.isUdpUnavailable(); }
-    bool hasNodeThatAcksOnlyPeers() const { return m_analyzer.hasNodeThatAcksOnlyPeers(); }
     base::Duration probeTimeout() const { return m_analyzer.probeTimeout(); }
     bool checkInvariants() const { return m_analyzer.checkInvariants(); }
     /// Applies diagnosis::Acknowledged and reports the new status at once. Returns false if the

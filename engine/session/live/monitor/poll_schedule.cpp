@@ -88,7 +88,9 @@ void PollSchedule::checkRecipients(std::vector<std::string> names) {
 void PollSchedule::handleEvent(const poller::PollerEvent& event) {
     const auto* ping = std::get_if<poller::PingCompleted>(&event);
     const auto* gossip = std::get_if<poller::GossipReceived>(&event);
-    if (ping && !ping->rtt && !ping->viaTcp) {
+    // The other TCP pings follow a failed poll.
+    const bool mayBeRoutine = ping && (!ping->viaTcp || ping->isTcpSample);
+    if (mayBeRoutine && !ping->rtt) {
         pollMembers({ping->node}, /*widens=*/false);
     } else if (gossip && gossip->isFirst) {
         const bool affectsMembership =

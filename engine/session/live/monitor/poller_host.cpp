@@ -6,6 +6,7 @@
 #include "engine/products/products.h"
 #include "engine/session/host/address_choice.h"
 #include "engine/session/limits.h"
+#include "engine/session/live/monitor/broadcast_guard.h"
 
 namespace swimscope::session {
 
@@ -26,6 +27,7 @@ base::Status PollerHost::bind() {
     }
     poller::PollerOptions options;
     options.contacts = m_contacts;
+    options.relaysBroadcasts = relaysBroadcasts;
     options.tcpOnly = products::all().find(m_config.settings.app).traits().isTcpOnly;
     if (m_config.settings.allowReverseProbes) {
         options.self = m_address;

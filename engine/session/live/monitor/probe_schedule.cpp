@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/diagnosis/status/cluster_status.h"
+#include "engine/diagnosis/status/udp_testing.h"
 #include "engine/session/limits.h"
 
 namespace swimscope::session {
@@ -15,15 +16,10 @@ constexpr double kMinUdpRetryRate = 0.2;
 /// Time in which those pings reach every node once. The analyzer keeps ping results for much longer
 /// than this, so the udp-blocked finding stays active.
 constexpr double kUdpRetryCycleSeconds = 200;
-/// Duration of a follow-up after the last faulty result. Covers a ping series and its repetition.
-constexpr base::Duration kFollowUpTime = std::chrono::seconds(35);
 
 }  // namespace
 
 void ProbeSchedule::startSampling() {
-    if (arePingsStopped()) {
-        return;
-    }
     if (const auto* retrying = std::get_if<Retrying>(&m_sampling)) {
         m_sampling = On{retrying->requestedRate};
     } else if (std::holds_alternative<Off>(m_sampling)) {
@@ -33,20 +29,70 @@ void ProbeSchedule::startSampling() {
     startReverseProbes();
 }
 
-void ProbeSchedule::setStoppedProbes(StoppedProbes stopped) {
-    m_stopped = stopped;
-    m_poller.poller().setPingsAfterFailedPolls(stopped != StoppedProbes::All);
-    if (arePingsStopped()) {
-        m_sampling = Off{};
-        m_isReverseProbing = false;
-        m_poller.submitInternal(poller::SampleGossip{-1});
-        m_poller.submitInternal(poller::RunReverseProbes{base::Duration(-1)});
-        updateLinkSampling();
+void ProbeSchedule::setUdpAllowed(bool isAllowed) {
+    const bool wasWithheld = isUdpWithheld();
+    m_isUdpAllowed = isAllowed;
+    if (isUdpWithheld() != wasWithheld) {
+        applyUdpPermission();
     }
-    reportState();
+}
+
+void ProbeSchedule::applyUdpPermission() {
+    m_poller.poller().setUdpAllowed(!isUdpWithheld());
+    if (isUdpWithheld()) {
+        m_isReverseProbing = false;
+        m_isSamplingLinks = false;
+    }
+    if (m_settings.mode == AccessMode::Observe && !std::holds_alternative<Off>(m_sampling)) {
+        startSampling();
+    }
+}
+
+void ProbeSchedule::testUdp(base::Instant now) {
+    startTest({now + diagnosis::kUdpTestTime, /*isRequested=*/true});
+}
+
+void ProbeSchedule::startTest(UdpTest test) {
+    const bool wasWithheld = isUdpWithheld();
+    const std::optional<UdpTest> running = std::exchange(m_test, test);
+    if (running) {
+        m_test->isRequested = test.isRequested || running->isRequested;
+        return;
+    }
+    if (wasWithheld) {
+        applyUdpPermission();
+    }
+    if (std::holds_alternative<Off>(m_sampling)) {
+        m_poller.submitInternal(poller::SampleGossip{});
+    }
+}
+
+void ProbeSchedule::endTest() {
+    m_test.reset();
+    if (isUdpWithheld()) {
+        applyUdpPermission();
+    }
+    if (std::holds_alternative<Off>(m_sampling)) {
+        m_poller.submitInternal(poller::SampleGossip{-1});
+    }
+}
+
+/// The status reverts to "UDP not checked" after the test, so only this notice keeps its result.
+void ProbeSchedule::reportTestResult() {
+    using diagnosis::Check;
+    base::Phrase text = base::phrase("The UDP test has ended.");
+    for (const Check& check : m_analyzer.status().checks) {
+        if (check.kind == Check::Kind::Udp || check.kind == Check::Kind::Links) {
+            text = base::phrase("{0} {1}.", text, check.text);
+        }
+    }
+    m_outbox.notify(events::SessionNotice::Severity::Info, text);
 }
 
 void ProbeSchedule::startReverseProbes() {
+    if (isUdpWithheld()) {
+        return;
+    }
     m_poller.submitInternal(poller::RunReverseProbes{.spacing = kSteadyReverseProbeSpacing});
     m_isReverseProbing = true;
 }
@@ -58,7 +104,9 @@ void ProbeSchedule::handleCommand(poller::PollerCommandId id,
     } else if (std::holds_alternative<poller::StopPolling>(command)) {
         m_measurement.failedLinkNodes.clear();
         m_sampling = Off{};
-        m_followUpEnd.reset();
+        if (m_test) {
+            endTest();
+        }
         m_isSamplingLinks = false;
         m_isReverseProbing = false;
         m_pendingStop = id;
@@ -116,22 +164,14 @@ void ProbeSchedule::handleMeasuredLink(base::Instant now, const poller::LinkProb
     if (link.verdict == Unreachable) {
         m_measurement.failedLinkNodes.insert({link.from, link.to});
     }
-    const bool lacksPings = m_settings.mode == AccessMode::ObserveTcp || arePingsStopped();
-    const bool needsFollowUp =
-        lacksPings && (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause());
-    if (!needsFollowUp) {
-        return;
-    }
-    const bool wasFollowingUp = m_followUpEnd.has_value();
-    m_followUpEnd = now + kFollowUpTime;
-    if (!wasFollowingUp && std::holds_alternative<Off>(m_sampling)) {
-        m_poller.submitInternal(poller::SampleGossip{});
+    const bool lacksPings = m_settings.mode == AccessMode::ObserveTcp && m_isUdpAllowed;
+    if (lacksPings && (link.verdict != Reachable || m_analyzer.status().hasUndecidedCause())) {
+        startTest({now + diagnosis::kUdpTestTime});
     }
 }
 
 bool ProbeSchedule::canSendUdpProbes() const {
-    const bool isOff = m_settings.mode == AccessMode::ObserveTcp || m_stopped == StoppedProbes::All;
-    return !isOff || m_followUpEnd;
+    return m_test || (m_isUdpAllowed && m_settings.mode != AccessMode::ObserveTcp);
 }
 
 void ProbeSchedule::handleMeasurementResult(const poller::PollerResult& result) {
@@ -155,13 +195,14 @@ void ProbeSchedule::tick(base::Instant now) {
     if (m_isSamplingLinks) {
         updateLinkSampling();
     }
-    if (m_followUpEnd && now >= *m_followUpEnd) {
-        m_followUpEnd.reset();
-        if (std::holds_alternative<Off>(m_sampling)) {
-            m_poller.submitInternal(poller::SampleGossip{-1});
+    if (m_test && now >= m_test->end) {
+        if (m_test->isRequested) {
+            reportTestResult();
         }
+        endTest();
     }
-    if (const auto* on = std::get_if<On>(&m_sampling); on && m_analyzer.isUdpUnavailable()) {
+    const auto* on = std::get_if<On>(&m_sampling);
+    if (on && m_isUdpAllowed && m_analyzer.isUdpUnavailable()) {
         startRetrying(on->rate);
     }
 }
@@ -169,15 +210,15 @@ void ProbeSchedule::tick(base::Instant now) {
 void ProbeSchedule::updateLinkSampling() {
     const bool usesUdp =
         m_settings.mode != AccessMode::ObserveTcp && !std::holds_alternative<Retrying>(m_sampling);
-    // Before the consent, the probes would take broadcasts. During a JoinTrial, they would carry
-    // the local node from the first member to the others.
+    // During a JoinTrial, the probes would carry the local node from the first member to the
+    // others.
     using enum events::ConnectionState::Kind;
     const events::ConnectionState::Kind state = m_outbox.connection().kind;
     const bool isJoining =
         m_settings.mode == AccessMode::Join && (state == Connecting || state == Joining);
     // The result of an indirect probe takes the same path as an ack.
     const bool awaitsAck = m_settings.mode == AccessMode::Observe && !m_hasReceivedAck;
-    const bool isAllowed = !arePingsStopped() && !isJoining && !awaitsAck;
+    const bool isAllowed = !isUdpWithheld() && !isJoining && !awaitsAck;
     const bool isWanted = m_settings.autoStart && usesUdp && isAllowed;
     if (m_isSamplingLinks != isWanted) {
         m_isSamplingLinks = isWanted;
@@ -224,7 +265,7 @@ void ProbeSchedule::reportState() {
             "Measuring connectivity between {0} nodes with direct and indirect probes. Swimscope "
             "is not a cluster member.",
             state.measuredNodes);
-    } else if (state.mode == AccessMode::Observe && !arePingsStopped()) {
+    } else if (state.mode == AccessMode::Observe) {
         state.text = base::phrase(
             "Polling member lists and pinging nodes. Swimscope is not a cluster member.");
     } else {

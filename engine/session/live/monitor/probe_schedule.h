@@ -10,15 +10,6 @@
 
 namespace swimscope::session {
 
-/// The automatic UDP probes that a session omits, because they take broadcasts from an unknown
-/// program.
-enum class StoppedProbes {
-    None,
-    /// The probes of a healthy cluster. Those for a symptom or a finding continue.
-    Routine,
-    All,
-};
-
 /// Schedules the poller's UDP traffic and reports the connection state of the Observe modes, which
 /// describes that traffic. It consists of link samples, connectivity measurements and the pings
 /// that sample piggybacked gossip.
@@ -30,10 +21,10 @@ enum class StoppedProbes {
 /// | Retrying | any UDP ack, startSampling()       | On        |
 /// | any      | StopPolling, negative SampleGossip | Off       |
 ///
-/// While the pings are stopped, the schedule starts no pings, link samples or reverse probes.
+/// While UDP is withheld, the pings use TCP, and there are no link samples or reverse probes.
 ///
-/// Without routine pings, a connectivity measurement that encounters a fault starts a follow-up,
-/// during which the pings and probes that determine the cause are sent.
+/// A UDP test allows UDP for diagnosis::kUdpTestTime. The user starts it. In TCP only mode, so does
+/// a connectivity measurement that encounters a fault, unless UDP is withheld.
 class ProbeSchedule {
 public:
     ProbeSchedule(const LiveSettings& settings, PollerHost& poller, const LiveAnalyzer& analyzer,
@@ -42,11 +33,12 @@ public:
 
     /// Starts the pings and reverse probes of Observe mode.
     void startSampling();
-    /// Ends or allows probes. Allowing them does not call startSampling().
-    void setStoppedProbes(StoppedProbes stopped);
-    StoppedProbes stoppedProbes() const { return m_stopped; }
-    /// See diagnosis::ClusterStatus::arePingsStopped.
-    bool arePingsStopped() const { return m_stopped != StoppedProbes::None; }
+    /// Applies the decision of the BroadcastGuard.
+    void setUdpAllowed(bool isAllowed);
+    /// Starts or prolongs a UDP test, whose end is reported with a notice.
+    void testUdp(base::Instant now);
+    /// See diagnosis::ClusterStatus::isUdpWithheld.
+    bool isUdpWithheld() const { return !m_isUdpAllowed && !m_test; }
     /// Returns true if any node has acked a UDP ping of the poller in this session.
     bool hasReceivedAck() const { return m_hasReceivedAck; }
     /// Tracks a command that is passed to the poller.
@@ -75,6 +67,16 @@ private:
         std::set<std::string> failedLinkNodes = {};
     };
 
+    struct UdpTest {
+        base::Instant end;
+        bool isRequested = false;
+    };
+
+    void startTest(UdpTest test);
+    void endTest();
+    void reportTestResult();
+    /// Starts or stops the UDP probes after a change of isUdpWithheld().
+    void applyUdpPermission();
     void startRetrying(poller::SampleGossip requestedRate);
     void startReverseProbes();
     void updateLinkSampling();
@@ -90,9 +92,8 @@ private:
     std::variant<Off, On, Retrying> m_sampling;
     base::Instant m_stateSince{};
     Measurement m_measurement;
-    /// End of the follow-up, while one is running.
-    std::optional<base::Instant> m_followUpEnd;
-    StoppedProbes m_stopped = StoppedProbes::None;
+    std::optional<UdpTest> m_test;
+    bool m_isUdpAllowed = true;
     bool m_hasReceivedAck = false;
     bool m_isMeasuring = false;
     bool m_isSamplingLinks = false;

@@ -17,6 +17,8 @@ public:
     /// Pass no failures in Join mode, where the SeedDiagnoser reports such seeds.
     /// `isConnected` is true if a node has responded and the connection is not lost.
     void handleEvent(const poller::PollerEvent& event, bool isConnected);
+    /// Makes the next failed round check the seeds again.
+    void reset() { m_checkedSeeds.clear(); }
     /// Returns false once a response has made the results of the pending checks obsolete.
     bool isOutage() const { return !m_checkedSeeds.empty(); }
 

@@ -98,10 +98,7 @@ TEST(RepairedUdpBlock, BlamesNoNodeThatAwaitsItsRetest) {
     for (unsigned seed = 1; seed <= 8; ++seed) {
         SCOPED_TRACE(testing::Message() << "seed " << seed);
         const sim::HostId size = 4 + seed;
-        // Without this, the lost acks of an unknown program would stop the retests.
-        test::AnalyzedCluster analysis(
-            test::convergedCluster(size, seed),
-            [](sim::Cluster&, session::LiveSettings& settings) { settings.alwaysPing = true; });
+        test::AnalyzedCluster analysis(test::convergedCluster(size, seed));
         analysis.run(15s);
         for (sim::HostId a = 1; a <= size; ++a) {
             if (seed % 2 == 0) {

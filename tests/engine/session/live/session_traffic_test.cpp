@@ -74,7 +74,7 @@ TEST(SessionTraffic, NeverReachesALoopbackAddressThatAPeerAdvertises) {
         for (const events::EventRecord& record : tapped.host.records) {
             const auto* probe = findEvent<swim::ProbeFailed>(record);
             const auto* ping = findEvent<poller::PingCompleted>(record);
-            EXPECT_FALSE((probe && probe->node == "x") || (ping && ping->node == "x"));
+            EXPECT_FALSE((probe && probe->node == "x") || (ping && ping->address == service));
         }
     }
 }
@@ -82,14 +82,18 @@ TEST(SessionTraffic, NeverReachesALoopbackAddressThatAPeerAdvertises) {
 TEST(SessionTraffic, SendsControlCharactersOnlyToMemberlistNodes) {
     const base::Endpoint service{base::IpAddress::v4(10, 9, 0, 1), 11211};
     const std::string name = "\r\nflush_all\r\n";
-    for (const AccessMode mode : {AccessMode::Observe, AccessMode::Join}) {
+    for (const auto& [mode, alwaysPing] : {std::pair(AccessMode::Observe, false),
+                                           {AccessMode::Observe, true},
+                                           {AccessMode::Join, false}}) {
         TappedSession tapped(mode);
+        tapped.settings.alwaysPing = alwaysPing;
         ASSERT_TRUE(tapped.host.start(tapped.settings));
         tapped.cluster.runFor(5s);
         ASSERT_TRUE(tapped.cluster.apply(
             sim::Restart{.host = 3, .nodeName = name, .advertiseAddress = service}));
         tapped.cluster.runFor(40s);
-        EXPECT_GT(tapped.sent[service].packets, 0u) << "a routable address of this host is allowed";
+        EXPECT_GT(tapped.sent[service].packets + tapped.sent[service].connections, 0u)
+            << "a routable address of this host is allowed";
         EXPECT_EQ(tapped.sent[service].bytes.find("flush_all"), std::string::npos);
         if (mode == AccessMode::Join) {
             const swim::MemberTable& table = tapped.cluster.node(1)->table();
@@ -115,6 +119,7 @@ TEST(SessionTraffic, BacksOffWhileNoKeyWorks) {
     sim::ClusterOptions options = threeNodeCluster();
     options.security.keys = {oldKey};
     TappedSession tapped(AccessMode::Observe, options);
+    tapped.settings.alwaysPing = true;
     const auto applyToAll = [&tapped](Step step, const base::Bytes& key) {
         for (sim::HostId host = 1; host <= 3; ++host) {
             ASSERT_TRUE(tapped.cluster.apply(sim::RotateKey{host, step, key}));

@@ -96,6 +96,7 @@ std::vector<std::string> listPingsAfterWatch(AccessMode mode, bool isPaused,
     Laptop laptop(options);
     laptop.settings.mode = mode;
     laptop.settings.allowAnySubnet = true;
+    laptop.settings.alwaysPing = true;
     laptop.start();
     laptop.cluster.runFor(10s);
     laptop.execute(SetPollingCommand{.paused = isPaused});

@@ -11,6 +11,7 @@ namespace {
 TEST(CurrentSettings, TcpOnlyModeStopsThePingsOfObserveMode) {
     Laptop laptop;
     laptop.settings.mode = AccessMode::Observe;
+    laptop.settings.alwaysPing = true;
     std::size_t packets = 0;
     laptop.host.onAction = [&packets](const io::Action& action) {
         packets += std::holds_alternative<io::SendDatagram>(action) ? 1 : 0;

@@ -44,7 +44,7 @@ private Q_SLOTS:
         QVERIFY(fixture.find<QWidget>("includeSkippedButton").isVisible());
     }
 
-    void profileRemembersResumedPings() {
+    void unknownProgramGetsUdpOnlyOnRequest() {
         WindowFixture fixture;
         ClusterProfile profile = makeDefaultProfile();
         profile.name = QStringLiteral("cache");
@@ -53,43 +53,31 @@ private Q_SLOTS:
         QCOMPARE(fixture.profiles->save(profile), QString());
         QCOMPARE(fixture.window->connections().start(profile).error, QString());
         fixture.advance();
-        const auto isRttOld = [&fixture] {
-            return fixture.bridge->nodes()
-                .index(0, NodeTableModel::Rtt)
-                .data()
-                .toString()
-                .endsWith("(old)");
+        const auto rttText = [&fixture] {
+            return fixture.bridge->nodes().index(0, NodeTableModel::Rtt).data().toString();
         };
         const auto isRemembered = [&] {
             return fixture.profiles->find(profile.id)->settings.alwaysPing;
         };
-        const QWidget& banner = fixture.find<QWidget>("pingBanner");
-        QVERIFY(!banner.isVisible());
-
-        // The backlog lasts until an ack carries a part of it.
-        for (int i = 0; i < 500; ++i) {
-            QVERIFY(fixture.cluster.apply(sim::BroadcastText{1, base::Bytes(800, 'x')}));
-        }
-        fixture.advance(std::chrono::seconds(30));
-        QVERIFY(banner.isVisible());
-        QVERIFY(isRttOld());
-
-        fixture.find<QAbstractButton>("resumePingsButton").click();
         fixture.advance(std::chrono::seconds(10));
-        QVERIFY(!banner.isVisible());
-        QVERIFY(!isRttOld());
-        QVERIFY(isRemembered());
-        QVERIFY(fixture.action("actionAlwaysPing").isChecked());
+        QVERIFY2(rttText().endsWith("ms (TCP)"), qPrintable(rttText()));
+        QVERIFY(fixture.action("actionTestUdp").isEnabled());
 
         fixture.action("actionAlwaysPing").trigger();
-        fixture.advance();
-        QVERIFY(banner.isVisible());
+        fixture.advance(std::chrono::seconds(10));
+        QVERIFY2(rttText().endsWith("ms"), qPrintable(rttText()));
+        QVERIFY(isRemembered());
+        QVERIFY(!fixture.action("actionTestUdp").isEnabled());
+
+        fixture.action("actionAlwaysPing").trigger();
+        fixture.advance(std::chrono::seconds(10));
+        QVERIFY2(rttText().endsWith("ms (TCP)"), qPrintable(rttText()));
         QVERIFY(!isRemembered());
 
         fixture.action("actionTcpOnly").trigger();
-        fixture.advance();
+        fixture.advance(std::chrono::seconds(10));
         QVERIFY(fixture.action("actionTcpOnly").isChecked());
-        QVERIFY(!banner.isVisible());
+        QVERIFY2(rttText().endsWith("(old)"), qPrintable(rttText()));
         fixture.action("actionTcpOnly").trigger();
         fixture.advance();
         QCOMPARE(fixture.bridge->status().connectionState().mode, AccessMode::Observe);
