@@ -95,11 +95,12 @@ bool needsUdpTest(const poller::EndpointCheckResult& check, const EndpointDiagno
     if (check.hasTestedUdp()) {
         return false;
     }
-    // A firewall may block only TCP. That is too unlikely to mention after each mistyped address.
-    const bool mayBlockTcp =
-        check.scope == poller::CheckScope::Node &&
-        (finding.cause == CauseCode::NothingListens || finding.cause == CauseCode::NoRoute);
-    return finding.isHealthy() || mayBlockTcp || needsUdpToDecide(finding.candidates);
+    // A firewall can block only TCP, and one on this host shows only in the error of a UDP packet.
+    // A refusal is too common to mention that outside of a full check.
+    const bool mayBeFirewall =
+        finding.cause == CauseCode::NoRoute ||
+        (finding.cause == CauseCode::NothingListens && check.scope == poller::CheckScope::Node);
+    return finding.isHealthy() || mayBeFirewall || needsUdpToDecide(finding.candidates);
 }
 
 }  // namespace

@@ -66,7 +66,7 @@ class DiagnosisHostsTest(DiagnosisCase):
                      f"ip daddr {target} udp dport {PORT} drop"):
             with self.subTest(rule):
                 self.hosts().add_rule(home, rule)
-                run = CliRun("doctor", agents[0].address, home=home)
+                run = CliRun("doctor", agents[0].address, "--test-udp", home=home)
                 self.assertEqual(run.of("diagnosis")[0]["cause"], "local-firewall", run.objects)
                 self.assertNotEqual(run.status, 0)
                 self.hosts().on(home, "nft", "flush", "ruleset")

@@ -89,7 +89,7 @@ class DiagnosisNodesTest(DiagnosisCase):
         resource.prlimit(agents[2].pid, resource.RLIMIT_NOFILE, (3, 3))
         self.assert_diagnosis(CliRun("status", agents[0].address), "fd-exhaustion", "c",
                               running_nodes="abc")
-        diagnosis = CliRun("doctor", agents[2].address).of("diagnosis")[0]
+        diagnosis = CliRun("doctor", agents[2].address, "--test-udp").of("diagnosis")[0]
         self.assertEqual(diagnosis["cause"], "fd-exhaustion", diagnosis)
 
     def test_a_restart_under_another_name(self):

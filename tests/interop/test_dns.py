@@ -35,7 +35,7 @@ class DnsTest(Case):
         home = self.network.address()
         program = [built("SWIMSCOPE_NODE", "swimscope-node")]
         seed = [f"seed.example:{port}", "--dns-config", config]
-        found = JsonProcess("doctor", [*program, "doctor", *seed, "--json"], home)
+        found = JsonProcess("doctor", [*program, "doctor", *seed, "--test-udp", "--json"], home)
         self.assertEqual(found.wait_event("report")[1]["diagnoses"][0]["inboundUdp"], "yes")
         local = JsonProcess("local", [*program, "--json", "--name", "local", "--force", "--join",
                                       *seed], home)

@@ -129,7 +129,8 @@ class DoctorTest(Case):
     def test_stopped_process_accepts_but_does_not_respond(self):
         agent = SerfAgent("a", self.network.address())
         agent.stop()
-        self.verdict(agent.address, "hung")
+        self.verdict(agent.address, "unresponsive")
+        self.verdict(agent.address, "hung", "--test-udp")
         agent.resume()
         self.verdict(agent.address, "isolated", status=1)
 
@@ -219,7 +220,7 @@ class DoctorTest(Case):
         self.addCleanup(udp.close)
         self.addCleanup(relaying.join)
         self.addCleanup(lambda: udp.sendto(b"", udp.getsockname()))
-        self.verdict(at, "fd-exhaustion", status=1)
+        self.verdict(at, "fd-exhaustion", "--test-udp", status=1)
 
     def test_gossip_wrapped_in_tls(self):
         certificate, key = (os.path.join(self.scratch, name) for name in ("cert.pem", "key.pem"))

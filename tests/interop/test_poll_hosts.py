@@ -97,7 +97,7 @@ class PollHostsTest(Case):
         for verdict in ("reject", "drop"):
             self.hosts().rules(home)
             self.hosts().add_rule(home, f"ip daddr {self.host_of(agent)} {verdict}")
-            found = CliRun("doctor", agent.address, home=home)
+            found = CliRun("doctor", agent.address, "--app", "serf", home=home)
             self.assertEqual(found.of("diagnosis")[0]["cause"], "local-firewall", found.objects)
             self.assertEqual(found.status, 3)
 

@@ -142,7 +142,7 @@ class SectionTest(unittest.TestCase):
 
     def test_applications_go_programs(self):
         self.require(str(PEERS / "hello_go"))
-        self.run_section({"swimscope-node doctor": "responds over TCP and UDP",
+        self.run_section({"swimscope-node doctor": "responds over TCP and lists",
                           "swimscope-node join": "hello from go-1"})
         self.wait_for_log("hello.log", "received: hello")
 

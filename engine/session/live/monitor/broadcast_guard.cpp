@@ -13,6 +13,12 @@ bool isKnownProduct(const diagnosis::Product& product) {
     return &product != &products::all().plain();
 }
 
+bool isProductNamed(const LiveSettings& settings) {
+    const bool hasAgentConfig =
+        settings.agent.location != diagnosis::ConfiguredAgent::Location::None;
+    return hasAgentConfig || isKnownProduct(products::all().find(settings.app));
+}
+
 /// A dead node counts too, because it may still run.
 bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
     return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
@@ -29,7 +35,7 @@ bool relaysBroadcasts(const poller::MemberView& view) {
 }
 
 BroadcastGuard::BroadcastGuard(const LiveSettings& settings)
-    : m_settings(settings), m_isRelaying(isKnownProduct(products::all().find(settings.app))) {}
+    : m_settings(settings), m_isRelaying(isProductNamed(settings)) {}
 
 void BroadcastGuard::handleView(const poller::MemberView& view, const diagnosis::Product& product) {
     m_hasOnlySwimscopeNodes = m_hasOnlySwimscopeNodes && listsOnlySwimscopeNodes(view);
@@ -37,7 +43,7 @@ void BroadcastGuard::handleView(const poller::MemberView& view, const diagnosis:
 }
 
 bool BroadcastGuard::allowsUdpAnywhere() const {
-    return m_settings.alwaysPing || isKnownProduct(products::all().find(m_settings.app));
+    return m_settings.alwaysPing || isProductNamed(m_settings);
 }
 
 }  // namespace swimscope::session
