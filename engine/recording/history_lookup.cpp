@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <memory>
 #include <set>
 #include <utility>
 #include <vector>
@@ -53,9 +52,9 @@ std::set<std::string> selectIdentifyingSeeds(const std::vector<std::string>& see
     return selected;
 }
 
+/// Has no open reader, because a folder can have more files than the process has descriptors.
 struct HistoryCandidate {
     std::string path;
-    std::unique_ptr<StoreReader> reader;
     StoredConnection connection;
     bool isKnown = false;
 };
@@ -73,7 +72,7 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
     const std::set<std::string> seeds = selectIdentifyingSeeds(settings.seeds);
     std::vector<HistoryCandidate> candidates;
     for (std::string& path : paths) {
-        auto reader = StoreReader::open(path);
+        const auto reader = StoreReader::open(path);
         const auto last = reader ? (*reader)->readConnection() : reader.failure();
         if (!last) {
             continue;
@@ -83,18 +82,16 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
             continue;
         }
         const bool isKnown = !seeds.empty() && seeds == selectIdentifyingSeeds(last->seeds);
-        candidates.push_back({std::move(path), *std::move(reader), *last, isKnown});
+        candidates.push_back({std::move(path), *last, isKnown});
     }
     return candidates;
 }
 
-bool hasSavedNodes(const std::string& path) {
+/// Returns no nodes for an unreadable file.
+std::vector<diagnosis::SavedMember> readSavedNodesFrom(const std::string& path) {
     const auto reader = StoreReader::open(path);
-    if (!reader) {
-        return false;
-    }
-    const auto nodes = (*reader)->readSavedNodes();
-    return nodes && !nodes->empty();
+    auto nodes = reader ? (*reader)->readSavedNodes() : reader.failure();
+    return nodes ? *std::move(nodes) : std::vector<diagnosis::SavedMember>();
 }
 
 }  // namespace
@@ -137,11 +134,7 @@ FoundHistory findHistory(const RecordingSettings& settings, const IdentifyingNod
     FoundHistory best;
     std::size_t bestCount = 0;
     for (const HistoryCandidate& candidate : listCandidates(settings)) {
-        const auto saved = candidate.reader->readSavedNodes();
-        if (!saved) {
-            continue;
-        }
-        ClusterNodes nodes(*saved);
+        ClusterNodes nodes(readSavedNodesFrom(candidate.path));
         const std::size_t count = nodes.checkIdentity(list, !candidate.isKnown);
         if (count > bestCount) {
             best = {candidate.path, std::move(nodes)};
@@ -167,7 +160,7 @@ std::string makeHistoryPath(const RecordingSettings& settings, const Identifying
             makeFilePrefix(settings) + hashForFileName(identity) + kHistoryExtension;
         std::string path = (std::filesystem::path(settings.folder) / name).string();
         // Another cluster may have begun with the same nodes, and replaced them since.
-        if (!hasSavedNodes(path)) {
+        if (readSavedNodesFrom(path).empty()) {
             return path;
         }
         identity += '\n';
