@@ -64,6 +64,10 @@ public:
         const Recorder* recorder = m_engine.history();
         return recorder ? recorder->state() : recording::RecordingState();
     }
+    recording::RecordingState flushRecording() override {
+        Recorder* recorder = m_engine.history();
+        return recorder ? recorder->flush() : recording::RecordingState();
+    }
     void configureRecording(const recording::RecordingSettings& settings, bool clear) override {
         if (Recorder* recorder = m_engine.history()) {
             recorder->reconfigure(settings, clear);

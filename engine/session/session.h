@@ -29,6 +29,9 @@ public:
     /// Returns where the session is recorded. The location is empty without
     /// LiveSettings::recording.
     virtual recording::RecordingState recordingState() const { return {}; }
+    /// Stores all that has been recorded so far, and returns the resulting state. Retries the file
+    /// if an error has moved the recording to memory. Blocks on I/O.
+    virtual recording::RecordingState flushRecording() { return {}; }
     /// Continues the recording with other settings, asynchronously. If `clear` is set, the current
     /// database is deleted first. Does nothing without LiveSettings::recording.
     virtual void configureRecording(const recording::RecordingSettings& /*settings*/,

@@ -101,7 +101,7 @@ class HostileTest(Case):
         self.assertIn("--any-subnet", run.errors)
         summary = run.report
         self.assertEqual((summary["healthy"], summary["skipped"]), (False, 1000))
-        self.assertEqual(run.status, 0)
+        self.assertEqual((run.status, summary["ok"]), (4, False))
 
     def test_many_dead_nodes_are_not_reported_as_blocked_udp(self):
         address = self.network.address()

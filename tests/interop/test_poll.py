@@ -238,7 +238,7 @@ class PollTest(Case):
                                          ["status", "--gossip", "--watch", "100ms"],
                                          ["connectivity"], ["doctor"]):
                 run = CliRun(subcommand, kind.address, more=[*options, "--for", "1s"])
-                self.assertIn(run.status, (0, 1, 3), run.errors)
+                self.assertIn(run.status, (0, 1, 3, 4), run.errors)
         # A node that was suspected because of CPU load has refuted with a new incarnation.
         suspected = set().union(*(suspects(kind) for kind in kinds))
         wait_until(lambda: all(row[2] == "alive" for kind in kinds for row in self.rows_of(kind)),

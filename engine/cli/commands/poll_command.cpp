@@ -31,6 +31,14 @@ constexpr base::Duration kOneShotStatusInterval = std::chrono::seconds(2);
 constexpr std::array kPollCommands{&kMembersCommand, &kStatusCommand, &kConnectivityCommand,
                                    &kDoctorCommand};
 
+constexpr const char* kStatusExitHelp =
+    "\nExit status: 0 healthy or alone, 1 warning or critical, 2 invalid arguments, 3 unreachable\n"
+    "cluster or system error, 4 converging or incomplete.";
+constexpr const char* kPollExitHelp =
+    "\nExit status: 0 no active warning or critical finding, 1 such a finding (for members and\n"
+    "connectivity also a failed request), 2 invalid arguments, 3 unreachable cluster or system\n"
+    "error.";
+
 /// Adds the options of all four commands.
 void addPollOptions(CLI::App& app, PollProgramOptions& options) {
     options::addJson(app, options.json);
@@ -313,10 +321,14 @@ void PollCommand::handleStop(bool isConfirmed) {
 
 void PollCommand::printFinalOutput() {
     m_progress.finish();
+    if (const base::Phrase error = m_session->flushRecording().error; !error.empty()) {
+        m_recordingError = "The recording is incomplete. " + error.english();
+    }
     const events::PollerMetrics& traffic = m_report.results().traffic;
     const base::WallTime now = std::chrono::system_clock::now();
     if (m_options.hasJsonReport()) {
-        m_loop.printImportant(m_report.formatJson(exitCode() == 0 && !m_isConnectionLost));
+        m_loop.printImportant(m_report.formatJson(exitCode() == 0 && !m_isConnectionLost,
+                                                  base::maskPossibleKeys(m_recordingError)));
     } else if (m_options.json) {
         m_loop.print(m_printer.finish() + trafficJson(traffic, now).finish());
     } else {
@@ -332,12 +344,15 @@ void PollCommand::printFinalOutput() {
 }
 
 std::string PollCommand::explainFailure() const {
+    if (!m_recordingError.empty()) {
+        return m_recordingError;
+    }
     const bool isUnexplained = exitCode() == kExitUnreachable && m_diagnosedSeeds == 0;
     return isUnexplained ? "Cannot reach the cluster: the run ended before a node responded" : "";
 }
 
 int PollCommand::exitCode() const {
-    if (!m_hasResponded) {
+    if (!m_hasResponded || !m_recordingError.empty()) {
         return kExitUnreachable;
     }
     return m_isReachable && m_report.isHealthy() ? 0 : kExitFindings;
@@ -358,13 +373,9 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments
     options::addSettingOptions(app, given);
     addPollOptions(app, options);
     command.addOptions(app, options);
-    app.footer(
-        command.footer + ("\n" + std::string(options::kKeyPrivacyNote) + "\n") +
-        "This command does not join the cluster.\n"
-        "\nExit status: 0 no active warning or critical finding, 1 such a finding (for members "
-        "and\n"
-        "connectivity also a failed request), "
-        "2 invalid arguments, 3 unreachable cluster or system\nerror.");
+    app.footer(command.footer + ("\n" + std::string(options::kKeyPrivacyNote) + "\n") +
+               "This command does not join the cluster.\n" +
+               (isStatus ? kStatusExitHelp : kPollExitHelp));
     std::string listeners;
     ParsedPollOptions parsed =
         options::parse(app, command.help, std::move(arguments), options, [&] {

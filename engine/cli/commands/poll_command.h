@@ -93,6 +93,8 @@ private:
     bool m_isConnectionLost = false;
     bool m_hasPolled = false;
     bool m_hasReportedSkippedNodes = false;
+    /// Why the recording is incomplete at the end of the run. Otherwise empty.
+    std::string m_recordingError;
     /// ID of the command that stops the polling. Set while the run is ending.
     std::optional<swim::CommandId> m_stopId;
 };

@@ -13,14 +13,16 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments
                                    const options::EnvironmentKeys& keys);
 
 /// Inspects a cluster without joining it, once or repeatedly. Returns the exit code: 0 if healthy,
-/// kExitFindings or kExitUnreachable. In the last case the diagnosis, its evidence and advice are
-/// written to the error stream. Input is not read.
+/// kExitFindings, kExitInconclusive or kExitUnreachable. In the last case the diagnosis, its
+/// evidence and advice are written to the error stream. Input is not read.
 int runPoll(const PollProgramOptions& options, const Stdio& stdio);
 
 /// A warning or critical finding is active, all nodes have stopped responding, or a request of
 /// `members` or `connectivity` failed.
 inline constexpr int kExitFindings = 1;
-/// No node responded at any time during the run.
+/// No node responded at any time during the run, or a system error occurred.
 inline constexpr int kExitUnreachable = 3;
+/// `status` has ended as Converging or Incomplete.
+inline constexpr int kExitInconclusive = 4;
 
 }  // namespace swimscope::cli

@@ -85,16 +85,12 @@ private:
     void start() override;
     void onPollFinished(const events::PollRound& progress) override;
     int exitCode() const override;
-    std::string explainFailure() const override;
-    const diagnosis::Check* findUnfinishedAgentCheck() const;
     void awaitReport();
     void awaitNextEngine();
 
     base::Instant m_start{};
     /// Time at which the first poll with a response ended.
     std::optional<base::Instant> m_firstPoll;
-    /// True if a one-shot run has ended by itself, instead of by a signal or --for.
-    bool m_hasConcluded = false;
 };
 
 void StatusCommand::start() {
@@ -121,27 +117,8 @@ void StatusCommand::onPollFinished(const events::PollRound& progress) {
 
 int StatusCommand::exitCode() const {
     const int code = PollCommand::exitCode();
-    const bool isCutShort =
-        !m_options.interval && !m_hasConcluded && !m_report.results().status->headline.isHealthy();
-    return code == 0 && (isCutShort || findUnfinishedAgentCheck()) ? kExitFindings : code;
-}
-
-const diagnosis::Check* StatusCommand::findUnfinishedAgentCheck() const {
-    for (const diagnosis::Check& check : m_report.results().status->checks) {
-        if (check.kind == diagnosis::Check::Kind::Agent &&
-            check.state != diagnosis::Check::State::Checked) {
-            return &check;
-        }
-    }
-    return nullptr;
-}
-
-std::string StatusCommand::explainFailure() const {
-    if (PollCommand::exitCode() != 0 || exitCode() == 0) {
-        return PollCommand::explainFailure();
-    }
-    const diagnosis::Check* agent = findUnfinishedAgentCheck();
-    return agent ? agent->text.english() : "Cannot complete the checks: the run ended early";
+    const bool isHealthy = m_report.results().status->headline.isHealthy();
+    return code == 0 && !isHealthy ? kExitInconclusive : code;
 }
 
 /// Ends a one-shot run, or prints the first report of a watch, once the status is conclusive or the
@@ -161,7 +138,6 @@ void StatusCommand::awaitReport() {
         limit = std::min(limit, *m_firstPoll - m_start + kFirstReportWait);
     }
     if (m_isReachable && elapsed >= limit) {
-        m_hasConcluded = true;
         if (m_options.interval) {
             printReport();
         } else {
@@ -214,9 +190,7 @@ const PollCommandDefinition kStatusCommand{
     "only with --any-subnet.\n"
     "\nWithout --watch, the command ends when all checks are done, after at most 15 seconds. "
     "While\n"
-    "the cluster is converging or a cause is undecided, it runs for up to 35 seconds. If a\n"
-    "signal or --for ends "
-    "such a run before it has a result, the exit status is 1.\n",
+    "the cluster is converging or a cause is undecided, it runs for up to 35 seconds.\n",
     addStatusOptions,
     configureStatus,
     runStatus};

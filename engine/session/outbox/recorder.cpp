@@ -49,6 +49,14 @@ recording::RecordingState Recorder::state() const {
     return state;
 }
 
+recording::RecordingState Recorder::flush() {
+    std::unique_lock lock(m_mutex);
+    std::future<recording::RecordingState> result = m_flushes.emplace_back().get_future();
+    lock.unlock();
+    m_wakeUp.notify_one();
+    return result.get();
+}
+
 std::optional<events::SessionNotice> Recorder::takeNotice() {
     const std::lock_guard lock(m_mutex);
     if (m_notices.empty()) {
@@ -92,7 +100,8 @@ void Recorder::publish(recording::SessionWriter& writer) {
 void Recorder::run(recording::RecordingSettings settings) {
     recording::SessionWriter writer(std::move(settings));
     const auto isUrgent = [this] {
-        return m_isStopping || m_reconfiguration || m_queue.bytes() >= kEarlyCommitBytes;
+        const bool hasRequest = m_isStopping || m_reconfiguration || !m_flushes.empty();
+        return hasRequest || m_queue.bytes() >= kEarlyCommitBytes;
     };
     bool hasChange = false;
     // The first commit comes early, so that the history appears together with the first status.
@@ -121,6 +130,7 @@ void Recorder::run(recording::RecordingSettings settings) {
         }
         std::vector<recording::Entry> entries = m_queue.take();
         auto reconfiguration = std::exchange(m_reconfiguration, std::nullopt);
+        auto flushes = std::exchange(m_flushes, {});
         isLast = m_isStopping;
         lock.unlock();
 
@@ -133,6 +143,10 @@ void Recorder::run(recording::RecordingSettings settings) {
             writer.interrupt();
         } else if (!entries.empty()) {
             writer.commit();
+        }
+        for (auto& result : flushes) {
+            writer.finish();
+            result.set_value(writer.state());
         }
     }
     writer.finish();

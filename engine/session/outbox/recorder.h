@@ -2,10 +2,12 @@
 
 #include <condition_variable>
 #include <deque>
+#include <future>
 #include <mutex>
 #include <optional>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "engine/recording/session_writer.h"
 #include "engine/session/outbox/entry_queue.h"
@@ -25,6 +27,8 @@ public:
     /// See recording::SessionWriter::reconfigure(). Returns before the change takes effect.
     void reconfigure(recording::RecordingSettings settings, bool clear);
     recording::RecordingState state() const;
+    /// Stores the queued entries as at the end of a session, and returns the resulting state.
+    recording::RecordingState flush();
     /// Returns the next notice about the recording. It is persistent if a storage error has
     /// occurred or ended.
     std::optional<events::SessionNotice> takeNotice();
@@ -40,6 +44,7 @@ private:
     std::condition_variable m_wakeUp;
     EntryQueue m_queue;
     std::optional<std::pair<recording::RecordingSettings, bool>> m_reconfiguration;
+    std::vector<std::promise<recording::RecordingState>> m_flushes;
     bool m_isStopping = false;
     /// True if `m_queue` contains a diagnosis::Change.
     bool m_hasChange = false;

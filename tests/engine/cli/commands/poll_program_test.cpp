@@ -3,7 +3,9 @@
 #include <array>
 #include <chrono>
 #include <csignal>
+#include <filesystem>
 #include <memory>
+#include <optional>
 #include <thread>
 
 #include <fcntl.h>
@@ -15,6 +17,7 @@
 #include "engine/platform/descriptor.h"
 #include "engine/session/session.h"
 #include "tests/engine/cli/json_lines.h"
+#include "tests/support/file_size_limit.h"
 #include "tests/support/loopback_address.h"
 
 namespace swimscope::cli {
@@ -239,6 +242,44 @@ TEST(PollProgram, ExitsWithThreeAfterAWriteError) {
     const int full = ::open("/dev/full", O_WRONLY);
     EXPECT_EQ(runPoll(makeOptions(PollSubcommand::Members, member.address), {-1, full, -1}), 3);
     ::close(full);
+}
+
+TEST(PollProgram, StatusExitsWithFourIfARequiredCheckWasNotMade) {
+    const SingleNode node;
+    PollProgramOptions options = makeOptions(PollSubcommand::Status, node.address);
+    options.settings.agent.location = diagnosis::ConfiguredAgent::Location::Unknown;
+    const PollOutput result = run(options);
+    EXPECT_EQ(result.code, kExitInconclusive);
+    EXPECT_EQ(result.report("status"), "incomplete");
+    EXPECT_EQ(result.report("ok"), false);
+}
+
+TEST(PollProgram, StatusExitsWithThreeIfTheRecordingIsNotSavedAtTheEnd) {
+    const SingleNode node;
+    const std::string file = testing::TempDir() + "full-" + std::to_string(::getpid());
+    const PollProgramOptions options = parseStatus(
+        node.address, {"--tcp-only", "--watch", "200ms", "--for", "5m", "--record", file});
+    std::FILE* output = std::tmpfile();
+    std::optional<test::FileSizeLimit> fullDisk;
+    // The first output shows that the file was opened and that the signal handler is installed.
+    std::thread filler([&fullDisk, fd = fileno(output)] {
+        const auto limit = std::chrono::steady_clock::now() + 1min;
+        struct stat written{};
+        while (::fstat(fd, &written) == 0 && written.st_size == 0 &&
+               std::chrono::steady_clock::now() < limit) {
+            std::this_thread::yield();
+        }
+        fullDisk.emplace(4000);
+        std::raise(SIGTERM);
+    });
+    const PollOutput result = run(options, output);
+    filler.join();
+    fullDisk.reset();
+    for (const char* suffix : {"", "-wal", "-shm"}) {
+        std::filesystem::remove(file + suffix);
+    }
+    EXPECT_EQ(result.code, kExitUnreachable);
+    EXPECT_TRUE(result.errors.contains("The recording is incomplete")) << result.errors;
 }
 
 TEST(PollProgram, StatusPrintsRttByDefault) {
