@@ -58,6 +58,18 @@ groups:
           summary: "Cannot poll cluster {{ $labels.cluster }}"
           description: "The state of the cluster is unknown. Check the service log for the reason."
 
+      # The average keeps the alert pending while a join or a leave briefly makes the status Converging.
+      - alert: SwimscopeStatusIncomplete
+        expr: |
+          avg_over_time(swimscope_cluster_status{status="incomplete"}[5m]) > 0.5
+          and on (cluster, instance) (swimscope_cluster_healthy == 0 and swimscope_cluster_up == 1)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} is not checked completely"
+          description: "A fault can go unnoticed. Run `swimscope-node status --attach {{ $labels.cluster }}` to list the checks."
+
       - alert: SwimscopeSessionFailed
         expr: swimscope_session_running == 0
         for: 30s

@@ -242,6 +242,27 @@ tests:
           - {labels: '{id="a", severity="warning"}', value: 57}
           - {labels: '{severity="critical"}', value: 57}
 
+  - name: only a lasting Incomplete alerts, even if Converging interrupts it
+    interval: 1m
+    input_series:
+      - {series: 'swimscope_cluster_status{cluster="skipped", status="incomplete"}', values: 1 1 1 0 1 1 1 0 1 1 1}
+      - {series: 'swimscope_cluster_healthy{cluster="skipped"}', values: 0x10}
+      - {series: 'swimscope_cluster_up{cluster="skipped"}', values: 1x10}
+      - {series: 'swimscope_cluster_status{cluster="starting", status="incomplete"}', values: 1x3 0x6}
+      - {series: 'swimscope_cluster_healthy{cluster="starting"}', values: 0x3 1x6}
+      - {series: 'swimscope_cluster_up{cluster="starting"}', values: 1x10}
+      - {series: 'swimscope_cluster_status{cluster="faulty", status="incomplete"}', values: 1 0x9}
+      - {series: 'swimscope_cluster_healthy{cluster="faulty"}', values: 0x10}
+      - {series: 'swimscope_cluster_up{cluster="faulty"}', values: 1x10}
+      - {series: 'swimscope_cluster_status{cluster="lost", status="incomplete"}', values: 1x10}
+      - {series: 'swimscope_cluster_healthy{cluster="lost"}', values: 0x10}
+      - {series: 'swimscope_cluster_up{cluster="lost"}', values: 0x10}
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (max_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="SwimscopeStatusIncomplete", cluster="skipped"}', value: 1}
+
   - name: each failure of the service fires exactly one alert
     interval: 15s
     input_series:
