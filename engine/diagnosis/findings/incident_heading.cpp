@@ -6,6 +6,7 @@
 #include "engine/diagnosis/evidence/node_traits.h"
 #include "engine/diagnosis/findings/node_label.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/status/finding_subject.h"
 
 namespace swimscope::diagnosis {
 
@@ -17,17 +18,22 @@ struct AffectedGroup {
     Phrase description;
 };
 
+/// A node that is gone while not observed may have left, so no heading counts it as down.
+bool isAboutOneFaultyNode(const Finding& finding) {
+    return finding.nodes.size() == 1 && finding.subject != kGoneNodesSubject;
+}
+
 /// Returns nullopt unless several nodes have their own findings of the lead's cause.
 std::optional<AffectedGroup> findAffectedGroup(const Incident& incident) {
     const Finding& lead = *incident.lead;
-    if (lead.nodes.size() != 1) {
+    if (!isAboutOneFaultyNode(lead)) {
         return std::nullopt;
     }
     std::set<std::string> nodes;
     std::vector<NodeTrait> traits;
     for (const Finding* finding : incident.findings) {
         const bool isLikeLead = finding->cause == lead.cause && finding->state == lead.state &&
-                                finding->nodes.size() == 1;
+                                isAboutOneFaultyNode(*finding);
         if (isLikeLead && nodes.insert(labelCulprit(*finding)).second) {
             traits.insert(traits.end(), finding->traits.begin(), finding->traits.end());
         }
@@ -80,7 +86,7 @@ Phrase describeRepetition(const Incident& incident) {
     if (isSymptom(lead.cause) || findRule(lead.cause).detection != Detection::Prompt) {
         return {};
     }
-    const bool isNodeDown = lead.cause == CauseCode::Dead && lead.nodes.size() == 1;
+    const bool isNodeDown = lead.cause == CauseCode::Dead && isAboutOneFaultyNode(lead);
     std::vector<const Finding*> periods;
     for (const Finding* finding : incident.findings) {
         const bool isSame = finding->cause == lead.cause && finding->nodes == lead.nodes;

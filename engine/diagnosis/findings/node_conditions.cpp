@@ -6,6 +6,7 @@
 #include "engine/base/allow_list.h"
 #include "engine/base/text_list.h"
 #include "engine/diagnosis/findings/enumerator_names.h"
+#include "engine/diagnosis/rules/lifecycle/gone_nodes.h"
 #include "engine/diagnosis/rules/registry.h"
 
 namespace swimscope::diagnosis {
@@ -14,7 +15,7 @@ namespace {
 
 NodeCondition classifyNode(const MemberStatus& status, const Facts& facts) {
     using enum Fact;
-    if (status.isSwimscopeNode() || facts.has(HasSuccessor)) {
+    if (status.isSwimscopeNode() || facts.has(HasSuccessor) || isGoneNode(status, facts)) {
         return NodeCondition::Gone;
     }
     if (status.verdict() == Verdict::Left) {

@@ -15,6 +15,9 @@ namespace {
 constexpr std::size_t kJoinBatchSize = 16;
 
 Phrase formatDeath(const MemberStatus& member) {
+    if (member.isGoneUnobserved()) {
+        return phrase("gone while not observed");
+    }
     if (member.isOnlyInHistory()) {
         return phrase("in the history, but no node lists it");
     }
@@ -119,8 +122,8 @@ void MemberChangeLog::addVerdictChange(Verdict before, const MemberStatus& now) 
                     : phrase("suspected by {0}", formatList(now.suspectedBy())));
             break;
         case Verdict::Dead:
-            add(Change::Kind::Died, Severity::Warning, now.verdictSince(), now.name(),
-                formatDeath(now));
+            add(Change::Kind::Died, now.isGoneUnobserved() ? Severity::Info : Severity::Warning,
+                now.verdictSince(), now.name(), formatDeath(now));
             break;
         case Verdict::Left:
             add(Change::Kind::Left, Severity::Info, now.verdictSince(), now.name(),

@@ -306,6 +306,19 @@ bool isKnownToCluster(const EvaluationInputs& inputs, const VerdictInputs& votes
     return votes.responds || isKnownToMemberlist || isKnownToApplication;
 }
 
+/// Tracks whether all that is known about a live member predates a gap in the observation.
+void trackObservationGap(const EvaluationInputs& inputs, const VerdictInputs& votes,
+                         RowUpdate& update) {
+    const bool isListed = votes.localState || votes.tally.listedCount() > 0;
+    const bool isKnownToApplication =
+        inputs.retained.contains(update.name) || update.evaluation.isRegistered;
+    if (votes.responds || isListed || isKnownToApplication) {
+        update.tracking.wasAliveBeforeGap = false;
+    } else if (inputs.isAfterGap && update.before && update.before->verdict() == Verdict::Alive) {
+        update.tracking.wasAliveBeforeGap = true;
+    }
+}
+
 void countAgreeingObservers(const EvaluationInputs& inputs, const VerdictInputs& votes,
                             RowUpdate& update) {
     const std::size_t row = update.row;
@@ -496,10 +509,15 @@ void updateAbsence(const EvaluationInputs& inputs, RowUpdate& update, MemberHist
 void updateFailureTime(const EvaluationInputs& inputs, const RowUpdate& update,
                        MemberHistory& history) {
     const NodeEvaluation& after = update.evaluation;
+    const bool isReaped =
+        after.verdict() == Verdict::Dead && after.reapedSince && !after.serfStatus;
     if (after.verdict() == Verdict::Alive) {
         history.failedAt.reset();
     } else if (after.verdict() == Verdict::Suspect || after.serfStatus == SerfStatus::Failed) {
         history.failedAt = history.failedAt.value_or(inputs.now);
+    } else if (isReaped && !update.tracking.wasAliveBeforeGap) {
+        // A leave would have been observed.
+        history.failedAt = history.failedAt.value_or(after.since);
     }
 }
 
@@ -769,6 +787,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
     if (update.tracking.isOnlyRestored && isKnownToCluster(inputs, votes, update)) {
         update.tracking.isOnlyRestored = false;
     }
+    trackObservationGap(inputs, votes, update);
     countAgreeingObservers(inputs, votes, update);
     updateSuspecters(inputs, votes.tally, update);
     if (inputs.apps.retainedMembers()) {

@@ -72,6 +72,9 @@ struct TrackingState {
     bool acknowledged = false;
     /// True from the restoration of the member until the cluster provides any data about it.
     bool isOnlyRestored = false;
+    /// True if the member was alive before a restart or a suspension of this host, until the
+    /// cluster provides current data about it.
+    bool wasAliveBeforeGap = false;
     bool isReapReported = false;
     /// True if the last process that responded under this name was the local node.
     bool wasLocalNode = false;

@@ -186,6 +186,7 @@ void MemberTracker::insertRestoredMembers(base::Instant now, const ViewMatrix& m
         m_tracking[*row] = base::Ref<TrackingState>::make();
         m_tracking[*row].edit().acknowledged = status.isAcknowledged();
         m_tracking[*row].edit().isOnlyRestored = true;
+        m_tracking[*row].edit().wasAliveBeforeGap = status.verdict() == Verdict::Alive;
         setStatus(*row, std::move(status));
     }
 }

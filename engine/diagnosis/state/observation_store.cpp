@@ -8,6 +8,7 @@
 
 #include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/diagnosis/status/finding_subject.h"
 #include "engine/diagnosis/thresholds.h"
 
 namespace swimscope::diagnosis {
@@ -264,7 +265,17 @@ struct InputVisitor {
     }
 
     bool operator()(const HistoryRestored& input) {
-        for (const SavedMember& member : input.members) {
+        std::set<std::string_view> gone;
+        for (const SavedFinding& saved : input.findings) {
+            if (saved.finding.subject == kGoneNodesSubject && !saved.finding.until) {
+                gone.insert(saved.finding.nodes.begin(), saved.finding.nodes.end());
+            }
+        }
+        for (SavedMember member : input.members) {
+            // No run has observed the failure of such a node, so it continues as last observed.
+            if (member.verdict == Verdict::Dead && gone.contains(member.name)) {
+                member.verdict = Verdict::Alive;
+            }
             store.rememberAddress(member.address);
             if (needsRestoring(member)) {
                 restoreMember(member);

@@ -50,8 +50,8 @@ struct MemberHistory {
     /// The node that first suspected this member. Empty if the member is not suspected, or was
     /// already suspected when monitoring began.
     std::optional<FirstSuspicion> firstSuspicion;
-    /// When the member was first suspected or failed. Kept if the member is then forced to leave,
-    /// and empty after a graceful leave.
+    /// When the member was first suspected or failed. Kept if the member is then forced to leave.
+    /// Empty after a graceful leave, and for a member that is gone while not observed.
     std::optional<base::Instant> failedAt;
 
     bool operator==(const MemberHistory&) const = default;
@@ -175,6 +175,12 @@ public:
     bool isOnlyInHistory() const {
         const bool isUnreported = observerCount() == 0 && incarnation() == 0 && !serfStatus();
         return reapedSince() && isUnreported && verdict() != Verdict::Unknown;
+    }
+    /// Returns true if the member was alive before a gap in the observation, and nothing has
+    /// listed it since. It may have left or failed.
+    bool isGoneUnobserved() const {
+        const bool isUnlisted = verdict() == Verdict::Dead && reapedSince() && !serfStatus();
+        return isUnlisted && isStartTimeEstimated() && !history()->failedAt;
     }
     /// Compares the references, not the values. An unchanged member keeps the same references.
     bool operator==(const MemberStatus&) const = default;

@@ -12,15 +12,6 @@ namespace swimscope::diagnosis {
 
 namespace {
 
-/// Returns false for a node that left or was replaced. A dead node that a Swimscope instance ran is
-/// not expected either, because it was never part of the monitored service.
-bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member) {
-    if (member.isSwimscopeNode() && member.verdict() == Verdict::Dead) {
-        return false;
-    }
-    return member.verdict() != Verdict::Left && !status.successors.contains(member.name());
-}
-
 Headline describeStatus(Health health, const Phrase& detail, Headline::Page page,
                         std::vector<std::string> nodes = {}) {
     Headline headline;
@@ -209,15 +200,18 @@ std::optional<Headline> describeMissingCoverage(const ClusterStatus& status,
 /// respond. Returns an empty phrase if there are none.
 Phrase describeUncountedNodes(const ClusterStatus& status) {
     std::vector<std::string> replaced;
-    std::size_t deadSwimscopeNodes = status.counts.dead;
-    for (const auto& [name, successor] : status.successors) {
-        const MemberStatus* member = status.find(name);
-        if (!member || member->verdict() == Verdict::Left) {
+    std::vector<std::string> gone;
+    std::size_t deadSwimscopeNodes = 0;
+    for (const MemberStatus& member : status.members) {
+        if (member.verdict() == Verdict::Left || isExpectedToRespond(status, member)) {
             continue;
         }
-        replaced.push_back(name);
-        if (member->nodeVerdict().state() == MemberState::Dead && deadSwimscopeNodes > 0) {
-            --deadSwimscopeNodes;
+        if (status.successors.contains(member.name())) {
+            replaced.emplace_back(member.name());
+        } else if (member.isSwimscopeNode()) {
+            ++deadSwimscopeNodes;
+        } else {
+            gone.emplace_back(member.name());
         }
     }
     std::vector<Phrase> parts;
@@ -228,6 +222,9 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
     } else if (!replaced.empty()) {
         parts.push_back(plural(replaced.size(), "{0}, which appears to have been replaced",
                                "{0}, which appear to have been replaced", formatList(replaced, 2)));
+    }
+    if (!gone.empty()) {
+        parts.push_back(phrase("{0}, gone while not observed", formatList(gone, 2)));
     }
     if (deadSwimscopeNodes > 0) {
         parts.push_back(
@@ -271,6 +268,14 @@ Headline describeNormalOperation(const ClusterStatus& status, const ProductSumma
 
 Headline::Page pageForCause(CauseCode cause) {
     return findRule(cause).page;
+}
+
+bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member) {
+    if (member.isSwimscopeNode() && member.verdict() == Verdict::Dead) {
+        return false;
+    }
+    return member.verdict() != Verdict::Left && !member.isGoneUnobserved() &&
+           !status.successors.contains(member.name());
 }
 
 ResponseCount countResponses(const ClusterStatus& status) {

@@ -4,11 +4,15 @@
 #include "engine/diagnosis/product/traits.h"
 #include "engine/diagnosis/status/cluster_status_ref.h"
 #include "engine/diagnosis/status/health.h"
+#include "engine/diagnosis/status/member_status.h"
 
 namespace swimscope::diagnosis {
 
-/// Number of nodes that respond and number that are expected to. The expected count excludes nodes
-/// that have left and dead nodes that were run by a Swimscope instance.
+/// Returns false for a node that left, was replaced or is gone while not observed. A dead node that
+/// a Swimscope instance ran is not expected either, because it was never part of the service.
+bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member);
+
+/// Number of nodes that respond and number that are expected to.
 struct ResponseCount {
     std::size_t responding = 0;
     std::size_t expected = 0;

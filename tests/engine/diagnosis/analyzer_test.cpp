@@ -1087,7 +1087,7 @@ TEST(Analyzer, RestoresMembersFromEarlierRun) {
     EXPECT_TRUE(scenario.status().find("a-02")->isStartTimeEstimated());
     ASSERT_NE(scenario.status().find("a-03"), nullptr);
     EXPECT_EQ(scenario.status().find("a-03")->verdict(), Verdict::Dead);
-    EXPECT_EQ(scenario.count(CauseCode::Suspected), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.text(CauseCode::Dead), "Gone while not observed: a-03") << scenario.dump();
 }
 
 TEST(Analyzer, RestoredDeadNodeIsNeverUnknown) {

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/diagnosis/rules/lifecycle/gone_nodes.h"
 #include "engine/diagnosis/rules/lifecycle/removal.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -121,6 +122,8 @@ Rule makeDeadRule() {
                  .excludedBy = {Answers, IsSwimscope, HasSuccessor, Restarted, AddressContested,
                                 AddressInvalid, AddressHostLocal, OtherFamily},
                  .report = reportDeadNode},
+        // This clause runs first and explains the symptoms, so a gone node has no other finding.
+        .cluster = {.report = reportGoneNodes},
         .groupTitle = base::Template<2>("{0} nodes down: {1}"),
         .groupAdvice = base::Template<1>("Check {0} for a common cause, such as a host, a network "
                                          "or a deployment, before you restart the nodes."),

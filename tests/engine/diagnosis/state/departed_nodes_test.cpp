@@ -192,6 +192,113 @@ TEST_F(RestoredNode, IsAnOrdinaryDeadNodeOnceAMemberListHasIncludedIt) {
     EXPECT_NE(scenario.status().find("d"), nullptr);
 }
 
+/// Observes a cluster whose history has nodes that no member list has.
+struct Restart {
+    using Names = std::vector<std::string>;
+    static constexpr base::WallTime kNow{1000h};
+
+    static HistoryRestored makeHistory(const Names& names, Verdict verdict = Verdict::Alive) {
+        HistoryRestored history;
+        for (const std::string& name : names) {
+            history.members.push_back({name, test::addressForName(name), verdict, kNow - 1h});
+        }
+        return history;
+    }
+    Restart(const HistoryRestored& history, Names runningNodes,
+            poller::FetchError error = poller::FetchError::Refused)
+        : running(std::move(runningNodes)) {
+        scenario.feed(WallClockSynced{kNow}).feed(history);
+        for (int round = 0; round < 12; ++round) {
+            scenario.wait(5s);
+            for (const SavedMember& member : history.members) {
+                if (!std::ranges::contains(running, member.name)) {
+                    scenario.feedNoResponse(member.name, error);
+                }
+            }
+            scenario.pollRound(running).status();
+        }
+    }
+    /// Returns the severity and the title of each finding.
+    Names listFindings() {
+        Names lines;
+        for (const Finding& finding : scenario.findings()) {
+            lines.push_back(severityName(finding.severity) + (" " + finding.text.english()));
+        }
+        return lines;
+    }
+
+    Names running;
+    test::AnalyzerFixture scenario;
+};
+
+TEST(GoneNodes, RaiseNoAlarmWhetherOrNotTheirHostsRespond) {
+    for (const auto error : {poller::FetchError::Refused, poller::FetchError::TimedOut}) {
+        Restart run(Restart::makeHistory({"x", "y"}), {"a", "b", "c", "d"}, error);
+        EXPECT_EQ(run.listFindings(), Restart::Names{"info Gone while not observed: x and y"});
+        EXPECT_EQ(run.scenario.status().headline.text.english(),
+                  "Gossip healthy: all 4 nodes alive (not counting x and y, gone while not "
+                  "observed)");
+        for (const FindingEvent& event : run.scenario.analyzer().takeFindingEvents()) {
+            EXPECT_EQ(event.finding->severity, Severity::Info) << event.finding->text.english();
+        }
+        for (const Change& change : run.scenario.analyzer().takeChanges()) {
+            EXPECT_EQ(change.severity, Severity::Info) << change.text.english();
+        }
+    }
+}
+
+TEST(GoneNodes, StayGoneAfterAnotherRestart) {
+    Restart first(Restart::makeHistory({"x"}), {"a", "b"});
+    Restart second(first.scenario.saveHistory(Restart::kNow - 1min), {"a", "b"});
+    EXPECT_EQ(second.listFindings(), Restart::Names{"info Gone while not observed: x"});
+}
+
+TEST(GoneNodes, AreAWarningIfTheyAreMoreThanAThird) {
+    Restart run(Restart::makeHistory({"x", "y"}), {"a", "b", "c"});
+    EXPECT_EQ(run.listFindings(), Restart::Names{"warning Gone while not observed: x and y"});
+    EXPECT_TRUE(test::hasEvidence(run.scenario.find(CauseCode::Dead),
+                                  "More than a third of the nodes are gone: 2 of 5"));
+}
+
+TEST(GoneNodes, AreAWarningIfFewerNodesRemainThanExpected) {
+    Restart run(Restart::makeHistory({"x"}), {"a", "b", "c"});
+    run.scenario.feed(NodeCountExpected{3});
+    EXPECT_EQ(run.listFindings(), Restart::Names{"info Gone while not observed: x"});
+    run.scenario.feed(NodeCountExpected{4});
+    EXPECT_TRUE(std::ranges::contains(run.listFindings(), "warning Gone while not observed: x"));
+}
+
+TEST(GoneNodes, AreAWarningIfOneIsAServer) {
+    HistoryRestored history = Restart::makeHistory({"x"});
+    history.members[0].meta = app_protocols::encodeTagMap(
+        {{"role", "consul"}, {"dc", "dc1"}, {"id", "1"}, {"port", "8300"}});
+    Restart run(history, {"a", "b", "c"});
+    EXPECT_TRUE(std::ranges::contains(run.listFindings(), "warning Gone while not observed: x"))
+        << run.scenario.dump();
+}
+
+TEST(GoneNodes, DoNotIncludeANodeThatHadFailed) {
+    for (const Verdict verdict : {Verdict::Suspect, Verdict::Dead}) {
+        HistoryRestored history = Restart::makeHistory({"x", "y"});
+        history.members[1].verdict = verdict;
+        Restart run(history, {"a", "b", "c", "d"});
+        EXPECT_EQ(run.listFindings(), (Restart::Names{"warning Node down: y (connection refused)",
+                                                      "info Gone while not observed: x"}));
+        EXPECT_EQ(run.scenario.status().headline.text.english(),
+                  "Node down: y (connection refused)");
+    }
+}
+
+TEST(GoneNodes, IncludeANodeThatDisappearedWhileThisHostWasSuspended) {
+    Restart run({}, {"a", "b", "c", "x"});
+    run.scenario.wait(8h).feed(SystemResumed{}).status();
+    for (int round = 0; round < 12; ++round) {
+        run.scenario.wait(5s).feedNoResponse("x", poller::FetchError::Refused);
+        run.scenario.pollRound({"a", "b", "c"}).status();
+    }
+    EXPECT_EQ(run.listFindings(), Restart::Names{"info Gone while not observed: x"});
+}
+
 TEST(DepartedNodes, NewNodeIsNotDeadBecauseItsOnlyObserverHasStopped) {
     test::AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"}).status();
