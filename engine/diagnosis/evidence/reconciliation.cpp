@@ -40,9 +40,9 @@ void mergeHostLinks(base::Instant now, Evidence& evidence) {
     });
 }
 
-/// Returns true if the new node `member` has peers, but is in no group with a node that was known
-/// before it. A node without peers may have restarted under a new name, and not have joined yet.
-bool isInAnotherCluster(const Observations& observed, std::size_t member) {
+/// Returns true if nodes respond that were known before the new node `member`, and no node in their
+/// groups lists it.
+bool isOutsideCluster(const Observations& observed, std::size_t member) {
     const ClusterSnapshot& snapshot = observed.snapshot;
     std::set<std::size_t> earlierGroups;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
@@ -52,22 +52,16 @@ bool isInAnotherCluster(const Observations& observed, std::size_t member) {
             earlierGroups.insert(observed.partitions.groupIndex(responder));
         }
     }
-    bool hasPeers = false;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
-        if (!snapshot.reportedState(member, responder)) {
-            continue;
-        }
-        if (earlierGroups.contains(observed.partitions.groupIndex(responder))) {
+        if (snapshot.reportedState(member, responder) &&
+            earlierGroups.contains(observed.partitions.groupIndex(responder))) {
             return false;
         }
-        if (snapshot.view(responder).rows.size() > 1) {
-            hasPeers = true;
-        }
     }
-    return hasPeers && !earlierGroups.empty();
+    return !earlierGroups.empty();
 }
 
-/// A seed's address can pass to a node of another cluster, which replaces no node of this one.
+/// A new node at the address of a failed one replaces that node only by joining the cluster.
 void dropForeignSuccessors(const Observations& observed, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
         // A later partition does not undo a replacement.
@@ -76,7 +70,7 @@ void dropForeignSuccessors(const Observations& observed, Evidence& evidence) {
             continue;
         }
         const auto successor = observed.snapshot.matrix().findMember(node.successor);
-        if (successor && isInAnotherCluster(observed, *successor)) {
+        if (successor && isOutsideCluster(observed, *successor)) {
             node.facts.remove(Fact::HasSuccessor);
         }
     }

@@ -299,6 +299,32 @@ TEST(GoneNodes, IncludeANodeThatDisappearedWhileThisHostWasSuspended) {
     EXPECT_EQ(run.listFindings(), Restart::Names{"info Gone while not observed: x"});
 }
 
+TEST(DepartedNodes, LoneNodeAtTheAddressOfADeadNodeReplacesItOnlyByJoining) {
+    test::AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c"}).status();
+    for (int round = 0; round < 4; ++round) {
+        scenario.wait(5s).feedNoResponse("c", poller::FetchError::Refused);
+        scenario.pollRound({"a", "b"}, [](test::ViewBuilder& view) { view.dead("c"); }).status();
+    }
+    const std::string address = test::addressForName("c").toString();
+    const auto listNewNode = [&](test::ViewBuilder& view) { view.alive("new").address(address); };
+    const auto pollNewNode = [&](test::ViewBuilder view) {
+        listNewNode(view.polledAddress(address));
+        scenario.wait(5s).feedView(view);
+    };
+    const auto isAboutDeadNode = [](const Finding& finding) {
+        return finding.isAlarm() && std::ranges::contains(finding.nodes, "c");
+    };
+    for (int round = 0; round < 30; ++round) {
+        pollNewNode(test::ViewBuilder("new"));
+        EXPECT_TRUE(scenario.pollRound({"a", "b"}).status().successors.empty());
+        EXPECT_TRUE(std::ranges::any_of(scenario.findings(), isAboutDeadNode)) << scenario.dump();
+    }
+
+    pollNewNode(test::ViewBuilder("new").alive("a").alive("b"));
+    EXPECT_EQ(scenario.pollRound({"a", "b"}, listNewNode).status().successors.at("c"), "new");
+}
+
 TEST(DepartedNodes, NewNodeIsNotDeadBecauseItsOnlyObserverHasStopped) {
     test::AnalyzerFixture scenario;
     scenario.pollRound({"a", "b", "c"}).status();
