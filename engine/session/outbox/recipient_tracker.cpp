@@ -8,6 +8,8 @@
 #include "engine/base/format.h"
 #include "engine/base/natural_order.h"
 #include "engine/base/redactor.h"
+#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/diagnosis/summary/headline.h"
 #include "engine/poller/limits.h"
 #include "engine/session/limits.h"
 
@@ -40,6 +42,23 @@ bool containsUserEvent(const app_protocols::SerfPushPull& state,
         return slot && slot->ltime == event.ltime &&
                std::ranges::any_of(slot->events, hasSameContent);
     });
+}
+
+/// Returns false for a query with a filter.
+bool isMeantForAllNodes(const GossipedMessage& gossip) {
+    if (gossip.delivery != events::Delivery::Query) {
+        return true;
+    }
+    const auto query = app_protocols::decodeSerfQuery(gossip.bytes.subspan(1));
+    return query && query->filters.empty();
+}
+
+/// A silent host may be cut off. Only a closed port or the user confirms that a node is down.
+bool mayBeRunningPeer(const diagnosis::ClusterStatus& status,
+                      const diagnosis::MemberStatus& member) {
+    const std::optional<diagnosis::Absence>& absence = member.history()->currentAbsence;
+    const bool isDown = (absence && absence->refused) || member.isAcknowledged();
+    return !isDown && !member.isSwimscopeNode() && diagnosis::isExpectedToRespond(status, member);
 }
 
 std::size_t hashUserMessage(base::BytesView bytes) {
@@ -186,6 +205,8 @@ void RecipientTracker::handleEvent(base::Instant now, const events::SessionEvent
     const auto* result = std::get_if<swim::CommandResult>(std::get_if<swim::Event>(&event));
     if (result && result->final) {
         handleResult(now, *result);
+    } else if (const auto* evaluated = std::get_if<events::StatusEvaluated>(&event)) {
+        m_status = evaluated->status;
     } else if (std::holds_alternative<events::SessionEnded>(event)) {
         finishAll(now);
     }
@@ -261,6 +282,9 @@ void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
     for (const std::string& node : gossip.recipients) {
         message.addRecipient(node);
     }
+    if (isMeantForAllNodes(gossip)) {
+        addUnreachedNodes(message);
+    }
     if (gossip.delivery == events::Delivery::UserEvent) {
         if (auto event = app_protocols::decodeSerfUserEvent(gossip.bytes.subspan(1))) {
             message.userEvent = *std::move(event);
@@ -268,6 +292,19 @@ void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
     }
     message.gossipHash = hashUserMessage(gossip.bytes);
     recordBytes(gossip.id, gossip.bytes);
+}
+
+void RecipientTracker::addUnreachedNodes(Message& message) const {
+    if (!m_status) {
+        return;
+    }
+    for (const diagnosis::MemberStatus& member : m_status->members) {
+        const std::string name(member.name());
+        if (!message.recipients.contains(name) && mayBeRunningPeer(*m_status, member)) {
+            message.addRecipient(name).result.reason =
+                base::phrase("Not alive in the local node's member list");
+        }
+    }
 }
 
 void RecipientTracker::recordBytes(swim::CommandId id, base::BytesView bytes) {

@@ -41,6 +41,9 @@ struct GossipedMessage {
 ///  - Such a copy of any other broadcast, if it comes over UDP and the session has neither sent nor
 ///    seen these bytes otherwise. A node can still produce them by chance, which is accepted.
 ///
+/// The recipients of gossip include the nodes that may be beyond a partition, so that a result such
+/// as "2 of 2" never describes only one side.
+///
 /// A message passes through these phases:
 ///  1. Sending, until its commands have their results. A query ends here.
 ///  2. Spreading, for a few seconds in which copies can arrive.
@@ -136,6 +139,8 @@ private:
     using Messages = std::map<swim::CommandId, Message>;
 
     Message& addMessage(base::Instant now, events::MessageRecord sent);
+    /// Adds the nodes that may be running although the local node does not list them as live.
+    void addUnreachedNodes(Message& message) const;
     Messages::iterator findByCommand(swim::CommandId id);
     void handleResult(base::Instant now, const swim::CommandResult& result);
     void handleView(base::Instant now, const poller::MemberView& view);
@@ -147,6 +152,8 @@ private:
     PacketTagger& m_tagger;
     Messages m_messages;
     PayloadHistory m_payloads;
+    /// Null until the first evaluation.
+    diagnosis::ClusterStatusRef m_status;
     /// The last finished direct message. A slow remote connection can still add to its group.
     std::optional<Message> m_lastDirect;
     base::Instant m_nextUpdate{};

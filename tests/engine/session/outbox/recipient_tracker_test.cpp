@@ -215,6 +215,32 @@ TEST_F(Recipients, ReturnedCopyConfirmsANewBroadcast) {
     EXPECT_TRUE(events::listMessageCaveats(awaitTable(id)).empty());
 }
 
+TEST_F(Recipients, BroadcastCountsTheNodesBeyondAPartition) {
+    joinPrograms(4);
+    for (const Program* program : {&programs[2], &programs[3]}) {
+        for (const auto transport : {sim::Transport::Datagram, sim::Transport::Stream}) {
+            ASSERT_TRUE(laptop.cluster.apply(sim::Block{{program->id}, transport}));
+        }
+    }
+    laptop.cluster.runFor(3min);
+    const swim::CommandId id = send(BroadcastCommand{payload});
+    sendFromAllPrograms(payload);
+    const events::MessageRecord message = awaitTable(id);
+    EXPECT_EQ(events::formatMessageResult(message).english(),
+              "Confirmed by 2 of 4, which relayed it");
+    ASSERT_EQ(listRecipients(message), (Names{"p1", "p2", "p3", "p4"}));
+    EXPECT_EQ(events::formatDeliveryEvidence(message, message.recipients[3]).english(),
+              "Not alive in the local node's member list");
+}
+
+TEST_F(Recipients, BroadcastOmitsANodeWhoseProcessHasExited) {
+    laptop.join();
+    laptop.cluster.runFor(60s);
+    ASSERT_TRUE(laptop.cluster.apply(sim::Kill{4}));
+    laptop.cluster.runFor(3min);
+    EXPECT_EQ(awaitTable(send(BroadcastCommand{payload})).counts.total(), 3u);
+}
+
 TEST_F(Recipients, BytesThatTheSessionHasSeenOrSentConfirmNothing) {
     joinPrograms(1);
     const std::function<void(const base::Bytes&)> earlierUses[] = {
