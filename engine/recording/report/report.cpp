@@ -34,9 +34,12 @@ constexpr std::size_t kMaxTagBytes = 300;
 /// Maximum length of a range across midnight whose times need no date.
 constexpr std::chrono::hours kMaxUndatedRange{12};
 
-Phrase describeDuration(const FindingSpan& span) {
-    const Phrase length = base::formatDuration(span.time.length(), base::DurationStyle::TwoUnits);
-    const bool isExact = span.isEndObserved() && span.finding.isStartObserved();
+Phrase describeDuration(const FindingSpan& span, const ObservationGaps& gaps) {
+    const base::Duration unobserved = gaps.measureWithin(span.time, span.finding.cause);
+    const Phrase length =
+        base::formatDuration(span.time.length() - unobserved, base::DurationStyle::TwoUnits);
+    const bool isExact =
+        span.isEndObserved() && span.finding.isStartObserved() && unobserved == base::Duration();
     return isExact ? length : phrase("at least {0}", length);
 }
 
@@ -288,7 +291,7 @@ Markup ReportWriter::writeStoryEntry(const Markup& title, const FindingSpan& spa
         finding.isStartObserved()
             ? Markup(format(span.time.from))
             : text(diagnosis::formatStart(span.time.from, finding.startMargin, format));
-    const Markup duration = element("b", text(describeDuration(span)));
+    const Markup duration = element("b", text(describeDuration(span, m_contents.findingGaps)));
     return makeListEntry(
         start, title + element("div", duration + Markup(" · ") + text(describeEnd(span))));
 }
@@ -420,7 +423,7 @@ Markup ReportWriter::writeFields(const FindingSpan& span) const {
         add(phrase("End"),
             text(phrase("{0} ({1})", describeEnd(span), formatTime(span.time.until))));
     }
-    add(phrase("Duration"), text(describeDuration(span)));
+    add(phrase("Duration"), text(describeDuration(span, m_contents.findingGaps)));
     add(phrase("Nodes"), text(base::formatList(finding.nodes, kMaxListedNames)));
     if (span.time.until - kEvidenceTolerance > m_summary.range.until) {
         return element("dl", fields) +

@@ -14,24 +14,6 @@ namespace swimscope::recording::report {
 
 namespace {
 
-/// Returns the sorted parts of `range` that none of the `periods` covers.
-std::vector<TimeRange> subtractPeriods(TimeRange range, std::vector<TimeRange> periods) {
-    std::ranges::sort(periods, {}, &TimeRange::from);
-    std::vector<TimeRange> rest;
-    base::WallTime covered = range.from;
-    for (const TimeRange& period : periods) {
-        const TimeRange part = clip(period, range);
-        if (part.from > covered) {
-            rest.push_back({covered, part.from});
-        }
-        covered = std::max(covered, part.until);
-    }
-    if (covered < range.until) {
-        rest.push_back({covered, range.until});
-    }
-    return rest;
-}
-
 /// Returns the periods in which the state of every listed node was unknown.
 std::vector<TimeRange> findUnknownPeriods(const Summary& summary) {
     std::vector<TimeRange> unknown;
@@ -92,7 +74,9 @@ auto rankNode(const NodeHistory& node) {
 ReportContents::ReportContents(const Summary& source)
     : summary(source),
       incidents(listIncidents(source, source.range)),
-      gaps(findUnobservedParts(source)) {
+      gaps(findUnobservedParts(source)),
+      findingGaps(subtractPeriods({base::WallTime::min(), base::WallTime::max()}, source.observed),
+                  source.findings) {
     for (const RecordedIncident& incident : incidents) {
         severities.push_back(incident.severity);
     }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/recording/timeline/recorded_incident.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording::report {
 
@@ -46,6 +47,8 @@ struct ReportContents {
     std::size_t affectedCount = 0;
     /// The parts of the range in which Swimscope was not running or had no connection. Sorted.
     std::vector<TimeRange> gaps;
+    /// Not limited to the range, because a finding can extend beyond it.
+    ObservationGaps findingGaps;
 };
 
 /// Returns the part of `time` that is in `range`.

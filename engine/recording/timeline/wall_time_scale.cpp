@@ -1,6 +1,7 @@
 #include "engine/recording/timeline/wall_time_scale.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 #include <utility>
 
@@ -28,6 +29,42 @@ std::vector<TimeRange> findGaps(const std::vector<TimeRange>& observed) {
         }
     }
     return gaps;
+}
+
+std::vector<TimeRange> subtractPeriods(TimeRange range, std::vector<TimeRange> periods) {
+    std::ranges::sort(periods, {}, &TimeRange::from);
+    std::vector<TimeRange> rest;
+    base::WallTime covered = range.from;
+    for (const TimeRange& period : periods) {
+        const base::WallTime from = std::min(period.from, range.until);
+        if (from > covered) {
+            rest.push_back({covered, from});
+        }
+        covered = std::max(covered, period.until);
+    }
+    if (covered < range.until) {
+        rest.push_back({covered, range.until});
+    }
+    return rest;
+}
+
+ObservationGaps::ObservationGaps(std::vector<TimeRange> unrecorded,
+                                 const std::vector<FindingSpan>& findings)
+    : m_unrecorded(std::move(unrecorded)), m_unrecordedOrLost(m_unrecorded) {
+    for (const FindingSpan& span : findings) {
+        if (span.finding.cause == diagnosis::CauseCode::ConnectionLost) {
+            m_unrecordedOrLost.push_back(span.time);
+        }
+    }
+}
+
+base::Duration ObservationGaps::measureWithin(TimeRange time, diagnosis::CauseCode cause) const {
+    const auto& gaps = diagnosis::isAccessFault(cause) ? m_unrecorded : m_unrecordedOrLost;
+    base::Duration unobserved = time.length();
+    for (const TimeRange& observed : subtractPeriods(time, gaps)) {
+        unobserved -= observed.length();
+    }
+    return unobserved < std::chrono::seconds(1) ? base::Duration() : unobserved;
 }
 
 base::Duration measureObservedTime(const TimeRange& range, const std::vector<TimeRange>& gaps) {

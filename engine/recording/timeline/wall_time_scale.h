@@ -15,6 +15,27 @@ inline bool overlaps(const TimeRange& a, const TimeRange& b) {
 /// Returns the periods between the `observed` ones, which must be sorted.
 std::vector<TimeRange> findGaps(const std::vector<TimeRange>& observed);
 
+/// Returns the sorted parts of `range` that none of the `periods` covers.
+std::vector<TimeRange> subtractPeriods(TimeRange range, std::vector<TimeRange> periods);
+
+/// The periods that do not count toward the duration of a finding, because its condition may have
+/// ended and returned in them.
+class ObservationGaps {
+public:
+    ObservationGaps() = default;
+    /// `unrecorded` are the periods in which Swimscope was not polling. Among the `findings`, those
+    /// about a lost connection are gaps too, except for the faults of this host's access.
+    ObservationGaps(std::vector<TimeRange> unrecorded, const std::vector<FindingSpan>& findings);
+
+    /// Returns how much of `time` was not observed for a finding with this cause. Returns zero for
+    /// less than a second.
+    base::Duration measureWithin(TimeRange time, diagnosis::CauseCode cause) const;
+
+private:
+    std::vector<TimeRange> m_unrecorded;
+    std::vector<TimeRange> m_unrecordedOrLost;
+};
+
 /// Returns the length of `range` without the `gaps`.
 base::Duration measureObservedTime(const TimeRange& range, const std::vector<TimeRange>& gaps);
 

@@ -119,15 +119,22 @@ QString FindingsModel::formatState(int row, const FindingSpan& span) const {
     return span.finding.isAcknowledged ? tr("Acknowledged") : tr("Active");
 }
 
-base::Duration FindingsModel::measure(int row, const FindingSpan& span) const {
+recording::TimeRange FindingsModel::findPeriod(int row, const FindingSpan& span) const {
     const bool isGrowing = row < m_activeCount && !span.isResolved && !m_headline.hasEnded();
-    return timeBetween(span.time.from,
-                       isGrowing ? std::max(m_now, span.time.until) : span.time.until);
+    const base::WallTime until = isGrowing ? std::max(m_now, span.time.until) : span.time.until;
+    return {span.time.from, span.time.from + timeBetween(span.time.from, until)};
+}
+
+bool FindingsModel::isDurationEstimated(int row, const FindingSpan& span) const {
+    const bool hasExactEnd = span.isResolved ? span.isEndObserved() : row < m_activeCount;
+    return !span.finding.isStartObserved() || !hasExactEnd ||
+           m_gaps.measureWithin(findPeriod(row, span), span.finding.cause) > base::Duration();
 }
 
 QString FindingsModel::formatDuration(int row, const FindingSpan& span) const {
-    const bool hasExactEnd = span.isResolved ? span.isEndObserved() : row < m_activeCount;
-    return TextFormat::age(measure(row, span), !span.finding.isStartObserved() || !hasExactEnd);
+    const recording::TimeRange period = findPeriod(row, span);
+    return TextFormat::age(period.length() - m_gaps.measureWithin(period, span.finding.cause),
+                           isDurationEstimated(row, span));
 }
 
 QString FindingsModel::formatCell(int row, int column) const {
@@ -230,6 +237,7 @@ void FindingsModel::tick(base::WallTime now) {
 
 void FindingsModel::setHistory(const HistoryModel& history) {
     m_summary = history.summary();
+    m_gaps = {history.gaps(), history.outline()->findings};
     m_range = history.listedRange();
     m_cursor = history.cursor().value_or(base::WallTime::max());
     updateRows();
@@ -349,17 +357,16 @@ base::Duration FindingsModel::measureIncident(int row) const {
     base::WallTime covered = base::WallTime::min();
     for (const FindingSpan* span : listSummarizedSpans(incidentAt(row))) {
         const base::WallTime from = std::max(covered, span->time.from);
-        const base::WallTime until = span->time.from + measure(row, *span);
-        covered = std::max(from, until);
-        total += timeBetween(from, covered);
+        covered = std::max(from, findPeriod(row, *span).until);
+        total +=
+            timeBetween(from, covered) - m_gaps.measureWithin({from, covered}, span->finding.cause);
     }
     return total;
 }
 
 QString FindingsModel::formatIncidentDuration(int row) const {
     const auto isEstimated = [&](const FindingSpan* span) {
-        const bool hasExactEnd = span->isResolved ? span->isEndObserved() : row < m_activeCount;
-        return !span->finding.isStartObserved() || !hasExactEnd;
+        return isDurationEstimated(row, *span);
     };
     return TextFormat::age(measureIncident(row),
                            std::ranges::any_of(listSummarizedSpans(incidentAt(row)), isEstimated));

@@ -5,6 +5,7 @@
 
 #include "engine/events/feed.h"
 #include "engine/recording/timeline/recorded_incident.h"
+#include "engine/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/export/export_table.h"
@@ -81,8 +82,12 @@ private:
     std::vector<SpanRef> collectLaterFindings(const std::vector<SpanRef>& known) const;
     QString formatCell(int row, int column) const;
     QVariant makeSortKey(int row, int column) const;
-    base::Duration measure(int row, const recording::FindingSpan& span) const;
-    /// Returns the time during which any finding with the cause of the incident was active.
+    /// Returns the period of `span`, which for an active finding extends to the present.
+    recording::TimeRange findPeriod(int row, const recording::FindingSpan& span) const;
+    /// Returns true if the condition may have lasted longer than it was observed.
+    bool isDurationEstimated(int row, const recording::FindingSpan& span) const;
+    /// Returns the observed time during which any finding with the cause of the incident was
+    /// active.
     base::Duration measureIncident(int row) const;
     QString formatIncidentDuration(int row) const;
     void updateRows();
@@ -93,6 +98,7 @@ private:
     int m_activeCount = 0;
     base::WallTime m_now{};
     HistoryModel::SummaryRef m_summary = std::make_shared<const recording::Summary>();
+    recording::ObservationGaps m_gaps;
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};
     base::WallTime m_cursor = base::WallTime::max();
     diagnosis::ClusterStatusRef m_status;

@@ -84,6 +84,21 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     EXPECT_FALSE(has("10.0.0.3")) << "a node that left before the range is not affected";
 }
 
+TEST_F(IncidentReport, DurationOmitsTheTimeWithoutObservation) {
+    addResolved(between(10min, 50min));
+    render();
+    EXPECT_TRUE(has("<b>40 min 00 s</b>"));
+
+    summary.observed = {between(0s, 20min), between(25min, 1h)};
+    diagnosis::Finding lost;
+    lost.cause = diagnosis::CauseCode::ConnectionLost;
+    lost.text = base::verbatim("Connection lost");
+    summary.findings.push_back({between(30min, 42min), true, lost});
+    render();
+    EXPECT_TRUE(has("<b>at least 23 min 00 s</b>"));
+    EXPECT_TRUE(has("<b>12 min 00 s</b>")) << "the lost connection itself was observed";
+}
+
 TEST_F(IncidentReport, UsesTheSameStateNamesForConsul) {
     addDeadNode("web-1");
     summary.nodes.push_back(

@@ -92,6 +92,18 @@ private Q_SLOTS:
         QCOMPARE(list(), "gb");
     }
 
+    void durationOmitsTheTimeWithoutObservation() {
+        HistoryModel history;
+        SummaryBuilder()
+            .finding(diagnosis::CauseCode::Dead, "a", diagnosis::Severity::Warning, 30, 450)
+            .gap(100, 400)
+            .load(history);
+        FindingsModel model;
+        model.setHistory(history);
+        QCOMPARE(cell(model, 0, FindingsModel::Duration), TextFormat::age(120s, true));
+        QCOMPARE(model.formatDuration(0, *model.incidentAt(0).lead), TextFormat::age(120s, true));
+    }
+
     void listsALaterFindingWithoutCountingItAsActive() {
         HistoryModel history;
         SummaryBuilder()
