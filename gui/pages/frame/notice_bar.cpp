@@ -116,12 +116,10 @@ void NoticeBar::followAlarm(const FindingsModel& findings) {
     const Acknowledgment alarm = findings.headline().acknowledgment();
     const bool isAlarm = findings.headline().isAlarm() && !alarm.isSet;
     const std::optional<std::string> id = isAlarm ? alarm.findingId : std::nullopt;
-    const bool isCritical = id && findings.headline().health() == diagnosis::Health::Critical;
-    if (id == m_alarmId && isCritical == m_isAlarmCritical) {
+    if (id == m_alarmId) {
         return;
     }
     m_alarmId = id;
-    m_isAlarmCritical = isCritical;
     m_active.removeOne(m_headline);
     if (id) {
         m_active.prepend(m_headline);
@@ -136,12 +134,14 @@ QList<QWidget*> NoticeBar::listByUrgency() const {
     return items;
 }
 
+bool NoticeBar::wouldHideAlarm() const {
+    const QList<QWidget*> items = listByUrgency();
+    const auto* first = qobject_cast<const Banner*>(items.value(0));
+    return first != nullptr && first->message().isDismissible && items.contains(m_headline);
+}
+
 bool NoticeBar::startsExpanded() const {
-    if (m_headline->isHidden()) {
-        return true;
-    }
-    return m_isAlarmCritical &&
-           rateUrgency(listByUrgency().value(0)) == NoticeUrgency::DismissibleWarning;
+    return m_headline->isHidden() || wouldHideAlarm();
 }
 
 int NoticeBar::findLineWidth(const Banner& banner) const {
@@ -159,7 +159,7 @@ void NoticeBar::arrange() {
         m_wantsExpansion.reset();
     }
     // The banner in the row, or null if the headline has the row.
-    auto* lead = qobject_cast<Banner*>(items.value(0));
+    auto* lead = wouldHideAlarm() ? nullptr : qobject_cast<Banner*>(items.value(0));
     const bool isShared = lead != nullptr && findLineWidth(*lead) < width();
     const qsizetype hiddenCount = (isShared ? banners : items).size() - 1;
     const bool hasMore =

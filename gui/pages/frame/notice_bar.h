@@ -19,8 +19,8 @@ class FindingsModel;
 ///
 /// If the row omits anything, a button expands all banners. The bar then grows, so that it covers
 /// no control. The banners start expanded while the headline is hidden, because they then explain
-/// why the page has no current data. They also start expanded, below the headline, if a dismissible
-/// warning would hide a critical alarm.
+/// why the page has no current data. A dismissible banner never takes the row from an alarm. It
+/// starts expanded below the headline instead.
 class NoticeBar final : public QFrame {
     Q_DECLARE_TR_FUNCTIONS(NoticeBar)
 
@@ -42,6 +42,8 @@ private:
     void followAlarm(const FindingsModel& findings);
     /// Returns the items of m_active that are not hidden, the most urgent first.
     QList<QWidget*> listByUrgency() const;
+    /// Returns true if the most urgent item is a dismissible banner during an alarm.
+    bool wouldHideAlarm() const;
     bool startsExpanded() const;
     void arrange();
     /// Returns the width of the collapsed `banner` in pixels.
@@ -59,7 +61,6 @@ private:
     QList<QWidget*> m_active;
     /// The finding of the headline's alarm, unless the alarm is acknowledged.
     std::optional<std::string> m_alarmId;
-    bool m_isAlarmCritical = false;
     /// The user's choice, which lasts until no banner is active.
     std::optional<bool> m_wantsExpansion;
     bool m_keepsEmptyRow = true;

@@ -45,22 +45,34 @@ private Q_SLOTS:
         QCOMPARE(app.bridge->status().connectionState().mode, AccessMode::ObserveTcp);
     }
 
-    void anAlarmReplacesALastingNoticeButNotAnUnreadOne() {
+    void aNoticeNeverHidesAnAlarm_data() {
+        QTest::addColumn<Banner::Severity>("severity");
+        QTest::newRow("warning") << Banner::Severity::Warning;
+        QTest::newRow("error") << Banner::Severity::Error;
+    }
+
+    void aNoticeNeverHidesAnAlarm() {
+        QFETCH(Banner::Severity, severity);
         WindowFixture app;
         QCOMPARE(app.joinDemo(), kDemoMembers);
         auto& bar = static_cast<NoticeBar&>(app.find<QFrame>("noticeBar"));
-        Banner& crash = *bar.addBanner("crash");
+        const auto& headline = app.find<QWidget>("headlineBar");
+        auto& toggle = app.find<QAbstractButton>("noticeToggle");
+        Banner& history = *bar.addBanner("history");
         Banner& skipped = *bar.addBanner("skipped");
-        crash.setMessage({.severity = Banner::Severity::Warning,
-                          .text = "Peers crashed",
-                          .isDismissible = true});
+        history.setMessage({.severity = severity, .text = "Not saved", .isDismissible = true});
         skipped.setMessage({.severity = Banner::Severity::Warning, .text = "Nodes skipped"});
         app.cluster.kill("db-1");
         QVERIFY(app.cluster.advanceUntil([&] { return app.bridge->liveHeadline().isAlarm(); }));
-        QVERIFY(crash.isVisible() && !skipped.isVisible());
-        crash.findChild<QAbstractButton*>("bannerDismiss")->click();
-        QTRY_VERIFY(isClickable(app.find<QWidget>("headlineBar")) && !skipped.isVisible());
-        QVERIFY(isClickable(app.find<QWidget>("noticeToggle")));
+        QTRY_VERIFY(isClickable(headline) && history.isVisible());
+
+        toggle.click();
+        QTRY_VERIFY(isClickable(headline) && !history.isVisible());
+        QCOMPARE(toggle.text(), "2 more");
+
+        history.setMessage({});
+        QTRY_VERIFY(isClickable(headline) && !skipped.isVisible());
+        QVERIFY(isClickable(toggle));
     }
 
     void aCriticalAlarmIsShownAboveAnUnreadWarning() {
