@@ -175,6 +175,9 @@ base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();
+/// Returns where the first node of a cluster listens by default, as in "10.0.0.5:7946 (eth0)".
+/// Omits a `port` of 0.
+std::vector<std::string> describeListenAddresses(std::uint16_t port);
 
 /// Returns what a session with `settings` provides. A FileSource counts as a recording.
 events::Capabilities findCapabilities(const LiveSettings& settings);

@@ -12,6 +12,22 @@
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+namespace {
+
+QString listListenAddresses(std::uint16_t port) {
+    constexpr qsizetype kMaxLines = 8;
+    QStringList lines;
+    for (const std::string& text : session::describeListenAddresses(port)) {
+        lines << QString::fromStdString(text);
+    }
+    if (const auto more = static_cast<int>(lines.size() - kMaxLines); more > 0) {
+        lines.resize(kMaxLines);
+        lines << NewClusterDialog::tr("and %n more", nullptr, more);
+    }
+    return lines.join(u'\n');
+}
+
+}  // namespace
 
 NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
     : QDialog(parent), m_start(std::move(start)) {
@@ -21,8 +37,8 @@ NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
     setAccessibleName(windowTitle());
     QLabel* intro = makeParagraph(this, QStringLiteral("newClusterIntro"));
     intro->setText(
-        tr("Swimscope runs the first node, without encryption. Other nodes can join it at any "
-           "address of this host.") +
+        tr("Swimscope runs the first node, without encryption. Any host that reaches one of its "
+           "addresses can join it.") +
         QStringLiteral("\n\n") +
         tr("Its metadata is swimscope=%1, which can crash a program that expects another format. "
            "To set the metadata, select Join in the connection options and leave the address "
@@ -38,6 +54,14 @@ NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
     form->setVerticalSpacing(8);
     form->addRow(makeFormLabel(this, tr("Node name"), *m_name), m_name);
     form->addRow(makeFormLabel(this, tr("Port"), *m_port), m_port);
+    QLabel* addresses = makeParagraph(this, QStringLiteral("newClusterAddresses"));
+    addresses->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    const auto showAddresses = [this, addresses] {
+        addresses->setText(listListenAddresses(m_port->text().toUShort()));
+    };
+    showAddresses();
+    connect(m_port, &QLineEdit::textChanged, addresses, showAddresses);
+    form->addRow(makeFormLabel(this, tr("Listens on"), *addresses), addresses);
     QLabel* error = makeParagraph(this, QStringLiteral("newClusterError"), FontRole::Body, "error");
     error->hide();
     QPushButton* cancel = makeButton(this, QStringLiteral("newClusterCancel"));

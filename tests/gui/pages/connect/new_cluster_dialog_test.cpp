@@ -36,6 +36,14 @@ private Q_SLOTS:
         QCOMPARE(started.bind, ":8000");
         QVERIFY(started.mode == AccessMode::Join && started.seeds.empty());
     }
+
+    void showsWhereTheNodeWillListen() {
+        const NewClusterDialog dialog([](const ConnectionSettings&) { return QString(); }, nullptr);
+        const auto* addresses = dialog.findChild<QLabel*>("newClusterAddresses");
+        QVERIFY2(addresses->text().contains(":7946 ("), qPrintable(addresses->text()));
+        dialog.findChild<QLineEdit*>("newClusterPort")->setText("8000");
+        QVERIFY(addresses->text().contains(":8000 (") && !addresses->text().contains(":7946"));
+    }
 };
 
 SWIMSCOPE_GUI_TEST(NewClusterDialogTest)
