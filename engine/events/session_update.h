@@ -33,6 +33,8 @@ struct SessionStarted {
     PayloadLimitsByKind payloadLimits{};
     /// The addresses that Observe mode starts with. Empty in Join mode.
     std::vector<std::string> seeds{};
+    /// True if no new node can join through the local node.
+    bool isMembersOnly = false;
 };
 /// Whether and how fast a live session polls. Emitted at the start and after SetPollingCommand.
 struct PollingState {

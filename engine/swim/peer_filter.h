@@ -34,8 +34,12 @@ public:
     virtual bool canAddNode(const base::Endpoint& source, const base::Endpoint& address) const = 0;
     /// Returns true if a UDP user message may be passed to the application.
     virtual bool canDeliver(const base::Endpoint& source, base::BytesView message) const = 0;
+    /// Like canDeliver(), for a TCP user message. Its source port identifies no node.
+    virtual bool canDeliverReliable(const base::IpAddress& source,
+                                    base::BytesView message) const = 0;
     /// Returns the reason to refuse an inbound push/pull, or nullopt to reply and merge.
-    virtual std::optional<base::Phrase> checkRequest(std::span<const wire::PushNodeState> rows,
+    virtual std::optional<base::Phrase> checkRequest(const base::IpAddress& source,
+                                                     std::span<const wire::PushNodeState> rows,
                                                      base::BytesView userState) = 0;
     /// Returns the reason to discard the reply of `peer` to a push/pull, or nullopt to merge it.
     /// Called only if withholdsMemberList() applied to the request.

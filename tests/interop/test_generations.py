@@ -129,7 +129,7 @@ class SerfGenerationsTest(Case):
         keys = [key] if key else []
         old = SerfAgent("old", self.network.address(), key=key, generation="old")
         local = SwimscopeNode("local", self.network.address(), [old.address], "serf", keys=keys)
-        new = SerfAgent("new", self.network.address(), [local.address], key=key, generation="new")
+        new = SerfAgent("new", self.network.address(), [old.address], key=key, generation="new")
         wait_converged([old, new, local], {"old", "new", "local"})
         return old, new, local
 

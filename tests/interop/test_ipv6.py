@@ -57,7 +57,7 @@ class Ipv6Test(Case):
     def test_serf_agents(self):
         first = self.start(SerfAgent, "a1")
         local = self.start(SwimscopeNode, "local", join=[first.address], app="serf")
-        second = self.start(SerfAgent, "a2", join=[local.address])
+        second = self.start(SerfAgent, "a2", join=[first.address])
         wait_converged([first, second, local], {"a1", "a2", "local"})
         self.assertEqual(first.members()["local"]["addr"], local.address)
         local.execute("event over-ipv6 x")

@@ -12,11 +12,12 @@ EXTRA_NODES = 140
 class LargeClusterTest(Case):
     GENERATIONS = ("old", "new")
 
-    def join_large_cluster(self, state):
+    def join_large_cluster(self, state, more=()):
         # WAN timing keeps the CPU load of many nodes in one process low.
         peer = GoPeer("go", self.network.address(), extra=EXTRA_NODES, state=state, timing="wan")
         started = time.monotonic()
-        local = SwimscopeNode("local", self.network.address(), [peer.address], timing="wan")
+        local = SwimscopeNode("local", self.network.address(), [peer.address], timing="wan",
+                              more=more)
         _, exchange = local.wait_event("clusterJoined")
         self.assertGreater(exchange["count"], EXTRA_NODES)
         wait_until(lambda: len(local.alive()) == EXTRA_NODES + 2, "the local node lists all nodes")
@@ -31,7 +32,8 @@ class LargeClusterTest(Case):
         self.join_large_cluster(70000)
 
     def test_new_node_learns_all_nodes_from_swimscope(self):
-        local = self.join_large_cluster(300)
+        # Only with this option can a node join a program's cluster through Swimscope.
+        local = self.join_large_cluster(300, more=["--merge"])
         newcomer = GoPeer("newcomer", self.network.address(), local.address, state=70000,
                           timing="wan")
         wait_until(lambda: len(newcomer.alive()) == EXTRA_NODES + 3, "the new node lists all nodes")

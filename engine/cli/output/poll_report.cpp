@@ -290,9 +290,15 @@ std::string PollReport::failuresText() const {
 /// Returns false if a request of `members` or `connectivity` got no complete response.
 /// `status` reports failed requests as findings instead.
 bool PollReport::isResultComplete() const {
+    // A Swimscope node in a program's cluster answers only the polls of members.
+    const auto isOfSwimscopeNode = [this](const auto& entry) {
+        const diagnosis::MemberStatus* node = m_results.status->find(entry.second.name);
+        return node != nullptr && node->isSwimscopeNode() &&
+               node->verdict() == diagnosis::Verdict::Alive;
+    };
     switch (m_options.subcommand) {
         case PollSubcommand::Members:
-            return m_results.failures.empty() &&
+            return std::ranges::all_of(m_results.failures, isOfSwimscopeNode) &&
                    std::none_of(m_results.views.begin(), m_results.views.end(),
                                 [](const auto& entry) { return entry.second->partial; });
         case PollSubcommand::Connectivity:

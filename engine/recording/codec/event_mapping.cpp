@@ -27,6 +27,7 @@ void map(Mapper& mapper, pb::SessionStarted& pb, events::SessionStarted& value) 
     PB_FIELD(encrypted, encrypted);
     PB_MESSAGE(payload_limits, payloadLimits);
     PB_REPEATED(seeds, seeds);
+    PB_FIELD(is_members_only, isMembersOnly);
 }
 
 void map(Mapper& mapper, pb::SessionEnded& pb, events::SessionEnded& value) {

@@ -52,8 +52,8 @@ struct LiveSettings {
     AccessMode mode = AccessMode::ObserveTcp;
     /// Addresses of any cluster members, as "HOST[:PORT]" or "NAME/HOST[:PORT]".
     std::vector<std::string> seeds;
-    /// Bind address: "IP:PORT", "IP" or ":PORT". The default is 0.0.0.0:7946 for the local node
-    /// (see selectLoopbackIp() for the exception), and all interfaces with an ephemeral port when
+    /// Bind address: "IP:PORT", "IP" or ":PORT". The default is port 7946 for the local node
+    /// (see NodeAddress for its IP address), and all interfaces with an ephemeral port when
     /// observing. Port 0 selects an ephemeral port.
     /// Separate several addresses with spaces or commas. An address without a port uses the port of
     /// the first address.

@@ -702,9 +702,8 @@ std::vector<Setting> makeClusterRows() {
          .valueName = "IP:PORT",
          .help =
              "Listen on this address; repeatable for a node, which sends from the first (default: "
-             "0.0.0.0:7946 for a node, 127.0.0.1:7946 in a cluster on loopback, otherwise any "
-             "address "
-             "and port)"},
+             "port 7946 for a node, on the address that reaches the cluster, or on 0.0.0.0 if the "
+             "cluster has only Swimscope nodes; otherwise any address and port)"},
         {.key = "advertise",
          .codec = bindField(&LiveSettings::advertise, kText),
          .routes = kLiveRoutes,

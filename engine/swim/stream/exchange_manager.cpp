@@ -292,7 +292,7 @@ void ExchangeManager::handleDecodeProgress(Exchange& exchange, Progress progress
 void ExchangeManager::handleRequest(Exchange& exchange) {
     const wire::StreamMessage& message = exchange.decoder().message();
     if (const auto* request = std::get_if<wire::PushPull>(&message)) {
-        if (const auto refusal = m_state.findRefusal(*request)) {
+        if (const auto refusal = m_state.findRefusal(*request, exchange.peer())) {
             ++m_core.counters.pushPullsRefused;
             m_core.emitRejection(exchange.peer(),
                                  base::phrase("push/pull rejected: {0}", *refusal));
@@ -306,7 +306,12 @@ void ExchangeManager::handleRequest(Exchange& exchange) {
         writeState(exchange, join);
         mergeRequest(exchange, *request, join, measurePushPull(exchange, *request));
     } else if (const auto* user = std::get_if<wire::UserMessage>(&message)) {
-        if (!user->bytes.empty()) {
+        const PeerFilter* filter = m_core.options.peerFilter.get();
+        if (filter != nullptr && !filter->canDeliverReliable(exchange.peer().ip, user->bytes)) {
+            m_core.emitRejection(
+                exchange.peer(),
+                base::phrase("user message rejected: only a member can send one that is relayed"));
+        } else if (!user->bytes.empty()) {
             if (m_areMessagesPaused || m_deferred.oldest() != nullptr) {
                 // The stream stays open, so that it counts toward the driver's limits and a sender
                 // that waits for the close slows down.

@@ -67,11 +67,12 @@ base::Bytes StateExchange::encodeOwnState(bool join) const {
     return wire::encodePushPull(join, rows, m_core.delegate.ownState());
 }
 
-std::optional<base::Phrase> StateExchange::findRefusal(const wire::PushPull& request) const {
+std::optional<base::Phrase> StateExchange::findRefusal(const wire::PushPull& request,
+                                                       const base::Endpoint& peer) const {
     if (!m_core.options.peerFilter) {
         return std::nullopt;
     }
-    return m_core.options.peerFilter->checkRequest(request.nodes.all(), request.userState);
+    return m_core.options.peerFilter->checkRequest(peer.ip, request.nodes.all(), request.userState);
 }
 
 base::Status StateExchange::merge(const wire::PushPull& remote, bool join,

@@ -35,7 +35,8 @@ public:
     base::Bytes encodeOwnState(bool join) const;
 
     /// Returns the reason why Options::peerFilter refuses a request, if it does.
-    std::optional<base::Phrase> findRefusal(const wire::PushPull& request) const;
+    std::optional<base::Phrase> findRefusal(const wire::PushPull& request,
+                                            const base::Endpoint& peer) const;
     /// Merges the remote state. Fails without changes if a node has incompatible versions or the
     /// delegate vetoes the merge.
     base::Status merge(const wire::PushPull& remote, bool join, const base::Endpoint& peer);

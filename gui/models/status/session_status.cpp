@@ -186,6 +186,7 @@ bool SessionStatus::applyRecord(const events::FeedRecord& report) {
         advancePhase(isObserving() ? Phase::Starting : Phase::Joined);
         m_name = NodeName::fromOptionalField(started.name);
         m_address = TextFormat::escapeForDisplay(started.address.toString());
+        m_isMembersOnly = started.isMembersOnly;
         m_payloadLimits = started.payloadLimits;
         updateFromStart(m_cluster, started);
         m_hasReachedCluster |= m_remote.isAttached();

@@ -68,6 +68,8 @@ public:
     }
     const std::optional<NodeName>& nodeName() const { return m_name; }
     QString address() const { return m_address; }
+    /// Returns true if a new node can join the cluster at address().
+    bool admitsNewNodes() const { return isMember() && !m_isMembersOnly; }
     const ClusterProperties& cluster() const { return m_cluster; }
     /// Returns what the source provides. The window omits everything else.
     const events::Capabilities& capabilities() const { return m_capabilities; }
@@ -122,6 +124,7 @@ private:
     std::optional<base::WallTime> m_connectionStateStartTime;
     std::optional<NodeName> m_name;
     QString m_address;
+    bool m_isMembersOnly = false;
     ClusterProperties m_cluster;
     session::LiveSettings m_settings;
     bool m_hasReachedCluster = false;

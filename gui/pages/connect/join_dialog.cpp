@@ -64,7 +64,7 @@ QString overrideLabel(JoinRiskKind kind) {
         case JoinRiskKind::InboundUdp:
             return JoinDialog::tr("Join without inbound UDP");
         case JoinRiskKind::LoopbackExposure:
-            return JoinDialog::tr("Listen on all interfaces anyway");
+            return JoinDialog::tr("Listen on a network address anyway");
         default:
             return {};
     }

@@ -261,7 +261,7 @@ void OverviewView::showIncidents() {
 }
 
 void OverviewView::showJoinAddress() {
-    const bool canBeJoined = m_session.isMember() && m_session.capabilities().isRealTime;
+    const bool canBeJoined = m_session.admitsNewNodes() && m_session.capabilities().isRealTime;
     m_address->setLines({canBeJoined ? m_session.address() : QString()});
     m_copy->setVisible(!m_address->isHidden());
 }

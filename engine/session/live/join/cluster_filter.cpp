@@ -23,13 +23,24 @@ bool hasLiveApplicationNode(std::span<const ListedNode> list) {
     return std::ranges::any_of(list, &ListedNode::isLiveApplicationNode);
 }
 
+/// Returns true if the local node may pass the user message on to its peers.
+bool isRelayedMessage(base::BytesView message) {
+    if (const auto envelope = app_protocols::decodeEnvelope(message)) {
+        return envelope->rebroadcast;
+    }
+    // A response is matched to a pending query and is not relayed.
+    return app_protocols::looksLikeSerfMessage(message) &&
+           message[0] != static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse);
+}
+
 }  // namespace
 
-ClusterFilter::ClusterFilter(std::string name, bool acceptsAnyPeer,
-                             std::shared_ptr<KnownNodes> formerMembers)
+ClusterFilter::ClusterFilter(std::string name, Admission admission,
+                             std::shared_ptr<KnownNodes> formerMembers, HostPredicate isThisHost)
     : m_name(std::move(name)),
-      m_acceptsAnyPeer(acceptsAnyPeer),
-      m_formerMembers(std::move(formerMembers)) {}
+      m_admission(admission),
+      m_formerMembers(std::move(formerMembers)),
+      m_isThisHost(std::move(isThisHost)) {}
 
 void ClusterFilter::renew(base::Instant now) {
     m_now = now;
@@ -38,7 +49,7 @@ void ClusterFilter::renew(base::Instant now) {
 }
 
 bool ClusterFilter::isOpen() const {
-    return m_acceptsAnyPeer || m_now - m_renewedAt <= kSuspendGap;
+    return acceptsAnyPeer() || m_now - m_renewedAt <= kSuspendGap;
 }
 
 void ClusterFilter::handleNodeEvent(const swim::Event& event) {
@@ -213,7 +224,7 @@ bool ClusterFilter::isInCluster(std::string_view name, const base::Endpoint& add
 }
 
 bool ClusterFilter::acceptsGossipFrom(const base::Endpoint& peer) const {
-    return isOpen() && (m_acceptsAnyPeer || m_members.isTrustedAddress(peer));
+    return isOpen() && (acceptsAnyPeer() || m_members.isTrustedAddress(peer));
 }
 
 bool ClusterFilter::canGossipTo(const base::Endpoint& peer) const {
@@ -222,23 +233,32 @@ bool ClusterFilter::canGossipTo(const base::Endpoint& peer) const {
 
 bool ClusterFilter::canAddNode(const base::Endpoint& source, const base::Endpoint& address) const {
     // An unknown node that announces itself from a member's address has replaced that member.
-    return m_acceptsAnyPeer || !source.isSameAddress(address);
+    return acceptsAnyPeer() || !source.isSameAddress(address);
 }
 
 bool ClusterFilter::canDeliver(const base::Endpoint& source, base::BytesView message) const {
-    if (acceptsGossipFrom(source)) {
-        return true;
-    }
-    if (const auto envelope = app_protocols::decodeEnvelope(message)) {
-        return !envelope->rebroadcast;
-    }
-    // A response is matched to a pending query and is not relayed.
-    return !app_protocols::looksLikeSerfMessage(message) ||
-           message[0] == static_cast<std::uint8_t>(app_protocols::SerfType::QueryResponse);
+    return acceptsGossipFrom(source) || !isRelayedMessage(message);
 }
 
-std::optional<base::Phrase> ClusterFilter::checkRequest(std::span<const wire::PushNodeState> rows,
+bool ClusterFilter::canDeliverReliable(const base::IpAddress& source,
+                                       base::BytesView message) const {
+    return servesHost(source) || !isRelayedMessage(message);
+}
+
+bool ClusterFilter::servesHost(const base::IpAddress& ip) const {
+    return m_admission != Admission::MembersOnly || m_members.hasHost(ip) || m_isThisHost(ip);
+}
+
+std::optional<base::Phrase> ClusterFilter::checkRequest(const base::IpAddress& source,
+                                                        std::span<const wire::PushNodeState> rows,
                                                         base::BytesView userState) {
+    // A member may connect from any address of its host, so only a request that cannot name a
+    // member is decided by its source.
+    const bool listsNoPeer = std::ranges::all_of(
+        rows, [this](const wire::PushNodeState& row) { return row.name == m_name; });
+    if (listsNoPeer && !servesHost(source)) {
+        return base::phrase("this Swimscope node answers polls only from members of its cluster");
+    }
     const bool isPoll = rows.empty() && userState.empty();
     if (isPoll) {
         return std::nullopt;
@@ -246,14 +266,20 @@ std::optional<base::Phrase> ClusterFilter::checkRequest(std::span<const wire::Pu
     if (!isOpen()) {
         return base::phrase("this Swimscope node has not joined a cluster yet");
     }
-    if (m_acceptsAnyPeer) {
+    if (acceptsAnyPeer()) {
         return std::nullopt;
     }
     const PeerList list = readList(rows, userState);
-    if (admit(list) || isSingleNewNode(list)) {
+    if (admit(list)) {
         return std::nullopt;
     }
-    return base::phrase("this Swimscope node is a member of another cluster");
+    if (!isSingleNewNode(list)) {
+        return base::phrase("this Swimscope node is a member of another cluster");
+    }
+    if (m_admission == Admission::MembersOnly) {
+        return base::phrase("this Swimscope node admits no new node; join through another node");
+    }
+    return std::nullopt;
 }
 
 std::optional<base::Phrase> ClusterFilter::checkReply(const base::Endpoint& peer,

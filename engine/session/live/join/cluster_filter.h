@@ -1,6 +1,8 @@
 #pragma once
 
 #include <compare>
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,10 +36,11 @@ namespace swimscope::session {
 /// 2. Gossip is exchanged only with trusted members. A dead node returns through their gossip.
 /// 3. A push/pull is merged, and a request is answered, only if the list matches. A match ends the
 ///    search, so the node rejoins through one group and does not heal a partition.
-/// 4. The exception is a request of a single *new* node. A node that lists the local node, or whose
-///    Serf clock has advanced, is the remainder of another cluster or of a partition.
+/// 4. The Admission decides about polls and about the request of a single *new* node. A node that
+///    lists the local node, or whose Serf clock has advanced, is not new. It is the remainder of
+///    another cluster or of a partition.
 /// 5. After a suspend, the filter is *closed*: no list matches, and no member is trusted.
-/// 6. Any host may poll, and may send a user message that the local node would not relay.
+/// 6. Any host may send a user message that the local node would not relay.
 ///
 /// Each node has its own filter. For the engine thread only.
 class ClusterFilter final : public swim::PeerFilter {
@@ -51,9 +54,24 @@ public:
         auto operator<=>(const Rank&) const = default;
     };
 
-    /// `name` is that of the local node. With `acceptsAnyPeer`, the node behaves like memberlist.
-    /// The filter adds each member to `formerMembers`, which outlives the node.
-    ClusterFilter(std::string name, bool acceptsAnyPeer, std::shared_ptr<KnownNodes> formerMembers);
+    /// What a host outside the cluster may do.
+    enum class Admission : std::uint8_t {
+        /// It can neither poll nor join, so the local node is no way around the firewall of the
+        /// other nodes. This host may poll.
+        MembersOnly,
+        /// It may poll, and may join as a single new node.
+        NewNodes,
+        /// The local node behaves like memberlist.
+        AnyPeer,
+    };
+    using HostPredicate = std::function<bool(const base::IpAddress&)>;
+
+    /// `name` is that of the local node. The filter adds each member to `formerMembers`, which
+    /// outlives the node. Admission::MembersOnly needs `isThisHost`.
+    ClusterFilter(std::string name, Admission admission, std::shared_ptr<KnownNodes> formerMembers,
+                  HostPredicate isThisHost = {});
+
+    Admission admission() const { return m_admission; }
 
     /// Call this when the node starts, and every second after the check for a suspend. The node's
     /// sockets and timers can run before that check, so the filter is closed while this call is
@@ -83,13 +101,15 @@ public:
     }
 
     void setTime(base::Instant now) override { m_now = now; }
-    bool withholdsMemberList() const override { return !m_acceptsAnyPeer; }
+    bool withholdsMemberList() const override { return !acceptsAnyPeer(); }
     bool isAnsweringProbes() const override { return isOpen(); }
     bool acceptsGossipFrom(const base::Endpoint& peer) const override;
     bool canGossipTo(const base::Endpoint& peer) const override;
     bool canAddNode(const base::Endpoint& source, const base::Endpoint& address) const override;
     bool canDeliver(const base::Endpoint& source, base::BytesView message) const override;
-    std::optional<base::Phrase> checkRequest(std::span<const wire::PushNodeState> rows,
+    bool canDeliverReliable(const base::IpAddress& source, base::BytesView message) const override;
+    std::optional<base::Phrase> checkRequest(const base::IpAddress& source,
+                                             std::span<const wire::PushNodeState> rows,
                                              base::BytesView userState) override;
     std::optional<base::Phrase> checkReply(const base::Endpoint& peer,
                                            std::span<const wire::PushNodeState> rows,
@@ -120,14 +140,18 @@ private:
     bool matches(const PeerList& list) const;
     /// Returns whether the list matches, and ends the search if its merge adds application nodes.
     bool admit(const PeerList& list);
-    bool isSearching() const { return m_isSearching || m_acceptsAnyPeer; }
+    bool acceptsAnyPeer() const { return m_admission == Admission::AnyPeer; }
+    /// Returns false for a host that Admission::MembersOnly excludes.
+    bool servesHost(const base::IpAddress& ip) const;
+    bool isSearching() const { return m_isSearching || acceptsAnyPeer(); }
     bool isOpen() const;
     void addMember(const swim::Member& member);
     void removeMember(const swim::Member& member);
 
     const std::string m_name;
-    const bool m_acceptsAnyPeer;
+    const Admission m_admission;
     const std::shared_ptr<KnownNodes> m_formerMembers;
+    const HostPredicate m_isThisHost;
     TrustedMembers m_members;
     bool m_isSearching = true;
     bool m_withholdsGossip = false;

@@ -41,7 +41,7 @@ void JoinNotifier::reportNodeIdentity(const events::SessionStarted& identity) {
     const bool isUnchanged = identity.name == m_identity.name &&
                              identity.address == m_identity.address &&
                              identity.app == m_identity.app;
-    if (isUnchanged) {
+    if (isUnchanged && identity.isMembersOnly == m_identity.isMembersOnly) {
         return;
     }
     m_identity = identity;

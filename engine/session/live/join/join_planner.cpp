@@ -133,6 +133,7 @@ NodeSetup selectSetup(const LiveSettings& settings, const JoinFacts& facts) {
     const diagnosis::Product& product = detectProduct(view);
     NodeSetup setup = makeDefaultSetup(settings);
     setup.loopbackIp = facts.loopbackIp;
+    setup.isInProgramCluster = facts.isProgramCluster;
     setup.app = effectiveApp(settings, product.traits().application);
     selectVersions(view, product.traits().usesSerfProtocol(), setup);
     if (!product.traits().join.areEffectsKnown && !usesSerfProtocol(setup.app)) {
@@ -361,7 +362,7 @@ std::optional<base::Phrase> describeLoopbackExposure(const LiveSettings& setting
                                                      const JoinFacts& facts, const NodeSetup& setup,
                                                      const ProgramRows& peers) {
     // In the list of another host, a loopback address does not refer to this host.
-    if (!settings.bind.empty() || setup.loopbackIp || !facts.view->address.ip.isLoopback()) {
+    if (hasBindIp(settings) || setup.loopbackIp || !facts.view->address.ip.isLoopback()) {
         return std::nullopt;
     }
     const auto peer = std::ranges::find_if(peers, isOnLoopback);
@@ -370,7 +371,7 @@ std::optional<base::Phrase> describeLoopbackExposure(const LiveSettings& setting
     }
     return base::phrase(
         "Other hosts could reach {0}, which has a loopback address, because the local node listens "
-        "on all interfaces and relays gossip.",
+        "on a network address and relays gossip.",
         std::string(peer->name()));
 }
 
@@ -508,6 +509,12 @@ ExposedValues readExposedValues(const NodeSetup& setup, app_protocols::AppProtoc
     return {setup, protocol.nodeMeta(wire::kMaxMeta), ackPayload.value_or(base::Bytes())};
 }
 
+bool hasBindIp(const LiveSettings& settings) {
+    // A list of addresses does not parse.
+    const auto bind = base::parseIpPort(settings.bind, {});
+    return !bind || !bind->ip.empty();
+}
+
 std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
                                                 const std::vector<std::string>& seeds,
                                                 const std::vector<poller::MemberViewRef>& views) {
@@ -523,7 +530,7 @@ std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
     for (const base::Endpoint& seed : seedAddresses(seeds)) {
         ips.push_back(seed.ip);
     }
-    if (!settings.bind.empty() || ips.empty() ||
+    if (hasBindIp(settings) || ips.empty() ||
         !std::ranges::all_of(ips, &base::IpAddress::isLoopback)) {
         return std::nullopt;
     }

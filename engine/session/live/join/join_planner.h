@@ -21,6 +21,9 @@ struct NodeSetup {
     app_protocols::PayloadFormats formats = {};
     /// If set, the node binds to this address instead of all interfaces.
     std::optional<base::IpAddress> loopbackIp = {};
+    /// True if the cluster belongs to another program. The node must then give no host more access
+    /// to it than that host has without Swimscope; see NodeAddress and ClusterFilter::Admission.
+    bool isInProgramCluster = false;
 
     bool operator==(const NodeSetup&) const = default;
 };
@@ -41,6 +44,8 @@ struct JoinFacts {
     base::Endpoint address = {};
     /// See selectLoopbackIp().
     std::optional<base::IpAddress> loopbackIp = {};
+    /// See NodeSetup::isInProgramCluster.
+    bool isProgramCluster = false;
     /// The setup of a running node that the plan cannot replace.
     std::optional<NodeSetup> fixedSetup = {};
     /// See JoinChecks::checkSerfName().
@@ -68,9 +73,12 @@ struct PlannedJoin {
     ExposedValues exposedValues() const { return {setup, plan.meta, plan.ackPayload}; }
 };
 
+/// Returns false if the settings leave the IP address of the local node's sockets to Swimscope.
+bool hasBindIp(const LiveSettings& settings);
+
 /// Returns the loopback address to which the local node binds, or nullopt for the configured
 /// addresses. A node on all interfaces would relay between the network and a cluster on loopback.
-/// The result is set if no bind address is configured, and the seeds, the live nodes of `views` and
+/// The result is set if no bind IP is configured, and the seeds, the live nodes of `views` and
 /// any advertise address are all on loopback. A host name counts through its view.
 std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
                                                 const std::vector<std::string>& seeds,

@@ -141,6 +141,7 @@ io::Task<> JoinSupervisor::runAttempt() {
     const std::vector<std::string> seeds = listSeeds();
     if (seeds.empty()) {
         stopNode();
+        m_acceptsAnyPeer = true;
         const PlannedJoin planned =
             planJoin(m_config, {.hasSuspectedCrash = m_crashes.hasSuspectedCrash()});
         if (planned.plan.needsConsent()) {
@@ -206,7 +207,7 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     if (!m_node) {
         m_diagnoser.cancel();
     }
-    const auto loopbackIp = selectAddress(selector.seeds(), views);
+    JoinFacts facts = selectAddress(selector.seeds(), views);
     const std::optional<base::Endpoint> namesake = findNamesake(*view);
     if (namesake) {
         const bool isRunning = co_await m_checks.isRunningAt(m_config.settings.name, *namesake);
@@ -216,8 +217,8 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
         }
     }
 
-    const std::optional<PlannedJoin> planned =
-        co_await checkAndPlan(selector, views, loopbackIp, hasTwoClusters && !allowsMerge());
+    facts.mergesClusters = hasTwoClusters && !allowsMerge();
+    const std::optional<PlannedJoin> planned = co_await checkAndPlan(selector, views, facts);
     if (!planned) {
         co_return std::nullopt;
     }
@@ -242,31 +243,40 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     co_return planned;
 }
 
-std::optional<base::IpAddress> JoinSupervisor::selectAddress(
-    const std::vector<std::string>& seeds, const std::vector<poller::MemberViewRef>& views) {
-    const auto loopbackIp = selectLoopbackIp(m_config.settings, seeds, views);
-    if (!m_node) {
-        m_address.selectFor(views.front()->address.ip, loopbackIp);
+JoinFacts JoinSupervisor::selectAddress(const std::vector<std::string>& seeds,
+                                        const std::vector<poller::MemberViewRef>& views) {
+    const auto hasProgram = [this](const poller::MemberViewRef& view) {
+        return hasLiveProgramNode(*view, m_config.settings.name);
+    };
+    NodeSetup setup = makeDefaultSetup(m_config.settings);
+    setup.loopbackIp = selectLoopbackIp(m_config.settings, seeds, views);
+    // The cluster remains the program's while only its Swimscope nodes run.
+    setup.isInProgramCluster =
+        m_sessionMembers->isApplicationCluster() || std::ranges::any_of(views, hasProgram);
+    // A rejoin keeps its address, whichever member responds first.
+    if (!m_peers.hadPeers()) {
+        m_address.setCluster(*views.front());
     }
-    return loopbackIp;
+    if (!m_node) {
+        // Another process may have taken the port. An error recurs when the node is created.
+        (void)m_address.bind(setup);
+    }
+    return {.loopbackIp = setup.loopbackIp, .isProgramCluster = setup.isInProgramCluster};
 }
 
 io::Task<std::optional<PlannedJoin>> JoinSupervisor::checkAndPlan(
-    const SeedSelector& selector, std::vector<poller::MemberViewRef> views,
-    std::optional<base::IpAddress> loopbackIp, bool mergesClusters) {
+    const SeedSelector& selector, std::vector<poller::MemberViewRef> views, JoinFacts facts) {
     const LiveSettings& settings = m_config.settings;
     const poller::MemberViewRef view = views.front();
     if (!hasPeers()) {
         m_detectedApp = detectProduct(*view).traits().application;
     }
     m_notifier.reportAppMismatch(m_detectedApp);
-    JoinFacts facts{.view = view,
-                    .otherViews = std::vector(views.begin() + 1, views.end()),
-                    .ackFormat = m_facts.ackFormat,
-                    .address = m_address.advertised(),
-                    .loopbackIp = loopbackIp,
-                    .mergesClusters = mergesClusters,
-                    .hasSuspectedCrash = m_crashes.hasSuspectedCrash()};
+    facts.view = view;
+    facts.otherViews.assign(views.begin() + 1, views.end());
+    facts.ackFormat = m_facts.ackFormat;
+    facts.address = m_address.advertised();
+    facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
 
     const bool isRejoin = !m_node && m_peers.hadPeers();
     const bool mayReuseName =
@@ -392,7 +402,7 @@ base::Result<std::vector<poller::MemberViewRef>> JoinSupervisor::selectNewCluste
     const JoinCommand& command, const std::vector<poller::MemberViewRef>& polled,
     const std::shared_ptr<KnownNodes>& members) const {
     const std::string& name = m_config.settings.name;
-    const ClusterFilter knownClusters(name, /*acceptsAnyPeer=*/false, members);
+    const ClusterFilter knownClusters(name, ClusterFilter::Admission::NewNodes, members);
     const ClusterFilter& filter = hasPeers() ? m_node->filter() : knownClusters;
     std::vector<poller::MemberViewRef> clusters;
     for (const poller::MemberViewRef& view : polled) {
@@ -416,7 +426,7 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
     if (!polled) {
         co_return makeResult(false, polled.error());
     }
-    const auto loopbackIp = selectAddress(command.seeds, *polled);
+    const JoinFacts facts = selectAddress(command.seeds, *polled);
     const bool wasAlone = !hasPeers();
     const auto members = std::make_shared<KnownNodes>(*m_sessionMembers);
     const auto selected = selectNewClusters(command, *polled, members);
@@ -429,8 +439,7 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
         SeedSelector selector(
             {.name = m_config.settings.name, .seeds = command.seeds, .formerMembers = members});
         selector.handleView(clusters.front(), /*isSeed=*/true, m_monitor.status());
-        const std::optional<PlannedJoin> planned =
-            co_await checkAndPlan(selector, clusters, loopbackIp, /*mergesClusters=*/false);
+        const std::optional<PlannedJoin> planned = co_await checkAndPlan(selector, clusters, facts);
         if (!planned) {
             co_return makeResult(
                 false, base::phrase("Cannot join through {0}: the node has stopped or left",
@@ -514,15 +523,25 @@ void JoinSupervisor::endLeave(swim::CommandResult result, base::LocalizedText su
 
 // The node
 
+std::shared_ptr<ClusterFilter> JoinSupervisor::makeFilter(const NodeSetup& setup) const {
+    using Admission = ClusterFilter::Admission;
+    Admission admission = setup.isInProgramCluster ? Admission::MembersOnly : Admission::NewNodes;
+    if (m_acceptsAnyPeer) {
+        admission = Admission::AnyPeer;
+    }
+    return std::make_shared<ClusterFilter>(
+        setup.name, admission, m_sessionMembers,
+        [this](const base::IpAddress& ip) { return m_address.isOwnIp(ip); });
+}
+
 base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
-    auto transport = m_address.bind(setup.loopbackIp);
+    auto transport = m_address.bind(setup);
     if (!transport) {
         return transport.failure();
     }
     LocalNode::Listener& listener = *this;
-    auto node = std::make_unique<LocalNode>(
-        m_settings, m_environment, m_monitor, m_outbox, listener, setup,
-        std::make_shared<ClusterFilter>(setup.name, m_acceptsAnyPeer, m_sessionMembers));
+    auto node = std::make_unique<LocalNode>(m_settings, m_environment, m_monitor, m_outbox,
+                                            listener, setup, makeFilter(setup));
     const base::Status status =
         node->create(*std::move(transport), m_address.advertised(), m_previousNode.incarnation);
     if (!status) {
@@ -538,6 +557,10 @@ bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& m
     }
     if (!m_node || (!hasPeers() && m_node->exposedValues() != planned.exposedValues())) {
         stopNode();
+        if (planned.setup.isInProgramCluster) {
+            // The session may have begun with a cluster of its own.
+            m_acceptsAnyPeer = m_config.settings.allowMerge;
+        }
         if (!startNode(planned.setup)) {
             return false;
         }
@@ -562,7 +585,7 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
     m_node = *std::move(node);
     m_silence.emplace(now(), *m_node, m_monitor);
     m_notifier.reportNodeIdentity(m_node->describe());
-    if (listSeeds().empty()) {
+    if (listSeeds().empty() && m_acceptsAnyPeer) {
         markJoined();
     }
     m_node->start(now());

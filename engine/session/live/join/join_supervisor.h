@@ -54,8 +54,9 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 /// - Only Swimscope peers remain, and the application runs at the seeds; see runSeedRecheck().
 ///
 /// The next node inherits the settings, the port, the incarnation and the Lamport clocks. A node
-/// that *accepts any peer*, because it has no seeds or LiveSettings::allowMerge, is replaced only
-/// for another address or protocol. After the other disturbances, it dials its cluster again.
+/// that *accepts any peer*, because it has started its cluster or has LiveSettings::allowMerge, is
+/// replaced only for another address or protocol. After the other disturbances, it dials its
+/// cluster again.
 ///
 /// One task runs at a time, and a new one cancels it. Performs no I/O. Only handleInput() and
 /// LocalNode::drain() may be called while a transport is delivering input.
@@ -193,17 +194,16 @@ private:
     /// Returns a plan that needs no further consent for the list that `selector` has selected.
     /// Returns nullopt if the attempt must poll again or has a result().
     io::Task<std::optional<PlannedJoin>> obtainPlan(const SeedSelector& selector);
-    /// Selects the address of the next node, unless one runs. Returns its loopback IP, if it needs
-    /// one to reach the nodes of `views`.
-    std::optional<base::IpAddress> selectAddress(const std::vector<std::string>& seeds,
-                                                 const std::vector<poller::MemberViewRef>& views);
-    /// The check and the plan of an attempt or a command. Plans the node for the first of `views`,
-    /// with the risks of all of them. Returns nullopt if the seed of `selector` has stopped or left
-    /// during the checks.
+    /// Selects the address of the next node, unless one runs. Returns the facts about where a node
+    /// must listen in the clusters of `views`.
+    JoinFacts selectAddress(const std::vector<std::string>& seeds,
+                            const std::vector<poller::MemberViewRef>& views);
+    /// The check and the plan of an attempt or a command. Completes `facts`, and plans the node for
+    /// the first of `views`, with the risks of all of them. Returns nullopt if the seed of
+    /// `selector` has stopped or left during the checks.
     io::Task<std::optional<PlannedJoin>> checkAndPlan(const SeedSelector& selector,
                                                       std::vector<poller::MemberViewRef> views,
-                                                      std::optional<base::IpAddress> loopbackIp,
-                                                      bool mergesClusters);
+                                                      JoinFacts facts);
     /// Returns the facts for a plan of the running node, or else of the next one.
     JoinFacts currentFacts() const;
     bool isProgramKnown() const;
@@ -230,6 +230,7 @@ private:
     /// Enters Ended, and reports the result of the leave command.
     void endLeave(swim::CommandResult result, base::LocalizedText summary);
 
+    std::shared_ptr<ClusterFilter> makeFilter(const NodeSetup& setup) const;
     base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
     /// Unless the node has peers, makes `members` the session's cluster and replaces a node that
     /// does not follow the plan. Like startNode(), returns false and sets result() if no node can

@@ -152,8 +152,13 @@ void LocalNode::stop(base::Instant now) {
 
 events::SessionStarted LocalNode::describe() const {
     const LiveSettings& settings = m_config.settings;
-    return {m_setup.name,   node().options().advertise, std::string(m_node->protocol().name()),
-            settings.label, !settings.keys.empty(),     payloadLimits()};
+    return {.name = m_setup.name,
+            .address = node().options().advertise,
+            .app = std::string(m_node->protocol().name()),
+            .label = settings.label,
+            .encrypted = !settings.keys.empty(),
+            .payloadLimits = payloadLimits(),
+            .isMembersOnly = m_filter->admission() == ClusterFilter::Admission::MembersOnly};
 }
 
 void LocalNode::announceMetadata(base::Instant now, swim::CommandId id, bool overTcp) {

@@ -4,12 +4,9 @@
 
 namespace swimscope::session {
 
-base::Result<std::unique_ptr<Transport>> NodeAddress::bind(
-    const std::optional<base::IpAddress>& loopbackIp) {
+base::Result<std::unique_ptr<Transport>> NodeAddress::bind(const NodeSetup& setup) {
     std::vector<base::Endpoint> listen = m_listen;
-    if (loopbackIp) {
-        listen.front().ip = *loopbackIp;
-    }
+    listen.front().ip = selectListenIp(setup);
     auto transport = m_environment.openTransport(listen);
     if (!transport && (m_config.settings.bind.empty() || m_bound.port != 0)) {
         // An agent on this host may be using the default port, or another process may have taken
@@ -20,36 +17,56 @@ base::Result<std::unique_ptr<Transport>> NodeAddress::bind(
     if (transport) {
         m_bound = (*transport)->localEndpoint();
         m_listen.front().port = m_bound.port;
-        m_choice = select();
+        m_choice = select(m_bound, m_config.advertise);
+        m_isAutomatic =
+            !m_config.advertise && !setup.loopbackIp && m_listen.front().ip.isUnspecified();
     }
     return transport;
 }
 
-AddressChoice NodeAddress::select() const {
-    return chooseAddress(m_bound, m_config.advertise, m_environment.interfaces(),
+AddressChoice NodeAddress::select(const base::Endpoint& bound,
+                                  const std::optional<base::Endpoint>& advertise) const {
+    return chooseAddress(bound, advertise, m_environment.interfaces(),
                          !m_config.settings.keys.empty(), m_clusterIp,
                          m_clusterIp ? m_environment.findRoute(*m_clusterIp) : std::nullopt);
 }
 
-void NodeAddress::selectFor(const base::IpAddress& member,
-                            const std::optional<base::IpAddress>& loopbackIp) {
-    if (!m_clusterIp && isAutomatic()) {
-        m_clusterIp = member.unmapped();
-        if (m_config.settings.bind.empty() && !m_clusterIp->isV4()) {
-            m_listen.front().ip = *base::IpAddress::parse("::");
+base::IpAddress NodeAddress::selectListenIp(const NodeSetup& setup) const {
+    if (setup.loopbackIp) {
+        return *setup.loopbackIp;
+    }
+    if (!setup.isInProgramCluster || hasBindIp(m_config.settings)) {
+        return m_listen.front().ip;
+    }
+    // Peers send to the advertise address. A NAT forwards that to the address that faces them.
+    const bool isAdvertisedHere = m_config.advertise && isOwnIp(m_config.advertise->ip);
+    return select(m_listen.front(), isAdvertisedHere ? m_config.advertise : std::nullopt)
+        .address.ip;
+}
+
+void NodeAddress::setCluster(const poller::MemberView& view) {
+    m_clusterIp = view.address.ip.unmapped();
+    // A seed on loopback, such as the local agent, does not show the network of its peers.
+    for (const poller::ViewRow& row : view.rows) {
+        const bool isPeer = wire::isLiveState(row.state) && row.name() != m_config.settings.name;
+        const base::IpAddress ip = row.identity->address().ip.unmapped();
+        const bool isOnNetwork = !ip.isLoopback() && !ip.isUnspecified();
+        if (m_clusterIp->isLoopback() && isPeer && isOnNetwork) {
+            m_clusterIp = ip;
         }
     }
-    // Another process may have taken the port. An error recurs when the node is created.
-    (void)bind(loopbackIp);
+    if (!hasBindIp(m_config.settings) && m_clusterIp->isV6()) {
+        m_listen.front().ip = *base::IpAddress::parse("::");
+    }
 }
 
 std::optional<base::Endpoint> NodeAddress::findReplacement() const {
     // A node that was started without a network advertises loopback until there is one.
     const base::IpAddress& current = advertised().ip;
-    if (!isAutomatic() || (!current.isLoopback() && hasInterface(current))) {
+    if (!m_isAutomatic || (!current.isLoopback() && hasInterface(current))) {
         return std::nullopt;
     }
-    const base::Endpoint next = select().address;
+    const base::Endpoint next = select(m_listen.front(), std::nullopt).address;
     return next.ip.isLoopback() || next.ip == current ? std::nullopt : std::optional(next);
 }
 
@@ -60,7 +77,11 @@ bool NodeAddress::hasInterface(const base::IpAddress& ip) const {
 }
 
 bool NodeAddress::isOnThisHost(const base::IpAddress& ip) const {
-    return ip.isLoopback() || ip == advertised().ip || hasInterface(ip);
+    return ip == advertised().ip || isOwnIp(ip);
+}
+
+bool NodeAddress::isOwnIp(const base::IpAddress& ip) const {
+    return ip.isLoopback() || hasInterface(ip);
 }
 
 bool NodeAddress::isOnline() const {

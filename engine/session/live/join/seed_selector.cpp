@@ -22,7 +22,7 @@ bool isUnmonitored(const poller::MemberView& view, const diagnosis::ClusterStatu
 
 SeedSelector::SeedSelector(SeedSearch search)
     : m_search(std::move(search)),
-      m_filter(m_search.name, /*acceptsAnyPeer=*/false, m_search.formerMembers),
+      m_filter(m_search.name, ClusterFilter::Admission::NewNodes, m_search.formerMembers),
       m_seedClusters(m_search.comparesSeeds ? SeedClusterCheck(m_search.seeds)
                                             : SeedClusterCheck()) {}
 

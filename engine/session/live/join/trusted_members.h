@@ -25,6 +25,8 @@ public:
     bool isTrusted(std::string_view name, const base::Endpoint& address) const;
     /// Returns true for the advertised address or the source address of a trusted member.
     bool isTrustedAddress(const base::Endpoint& address) const;
+    /// Returns true for the IP of a member's advertised address or source address.
+    bool hasHost(const base::IpAddress& ip) const;
     /// Returns true if a member runs the cluster's application, as opposed to Swimscope.
     bool hasApplicationNode() const { return m_applicationNodeCount > 0; }
 
@@ -44,6 +46,10 @@ private:
     /// Maps the hash of a source to that of the advertised address. Cleared when it reaches
     /// kMaxKnownNodes entries.
     std::unordered_map<std::size_t, std::size_t> m_sources;
+    /// The number of members by the hash of their IP address.
+    std::unordered_map<std::size_t, std::uint32_t> m_hosts;
+    /// Like `m_sources`, by the hash of the source's IP address.
+    std::unordered_map<std::size_t, std::size_t> m_sourceHosts;
     std::size_t m_applicationNodeCount = 0;
 };
 

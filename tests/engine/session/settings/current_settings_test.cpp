@@ -37,13 +37,14 @@ TEST(CurrentSettings, JoinListensOnIpv6AfterThePollerHasFoundAnIpv6Cluster) {
     laptop.settings.mode = AccessMode::Observe;
     laptop.settings.seeds.clear();
     laptop.settings.autoStart = false;
+    laptop.host.setAddress(base::IpAddress::parse("fd00::9"));
     laptop.start();
     ASSERT_TRUE(laptop.execute(poller::FetchMembers{seed}).ok);
 
     laptop.host.submit(JoinCommand{{seed}});
     laptop.cluster.runFor(5s);
-    const base::Endpoint anyIpv6{*base::IpAddress::parse("::"), kDefaultPort};
-    EXPECT_THAT(laptop.host.requestedBinds, testing::Contains(anyIpv6)) << laptop.transcript();
+    const base::Endpoint own{*laptop.host.address(), kDefaultPort};
+    EXPECT_THAT(laptop.host.requestedBinds, testing::Contains(own)) << laptop.transcript();
 }
 
 TEST(CurrentSettings, SeedsOfAJoinAreKeptButNotPolled) {

@@ -130,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->window->isVisible());
     }
 
-    void copiesRowsAndJoinAddress() {
+    void copiesRows() {
         m_fixture->window->resize(1280, 800);
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         m_fixture->window->selectNode(m_fixture->peer());
@@ -138,10 +138,6 @@ private Q_SLOTS:
         QVERIFY(QApplication::clipboard()->text().contains(m_fixture->peer().escaped()));
         m_fixture->action("actionCopyJson").trigger();
         QVERIFY(QApplication::clipboard()->text().startsWith("["));
-        m_fixture->window->selectNode(std::nullopt);
-        QVERIFY(m_fixture->find<QWidget>("overviewCopy").isVisible());
-        m_fixture->find<QAbstractButton>("overviewCopy").click();
-        QCOMPARE(QApplication::clipboard()->text(), m_fixture->bridge->status().address());
     }
 
     void exportsVisibleRows() {

@@ -106,7 +106,7 @@ private Q_SLOTS:
         }
     }
 
-    void offersTheJoinAddressOnlyWhileJoined() {
+    void offersTheJoinAddressOnlyWhileNodesCanJoinThere() {
         const char* address = "[2001:db8:85a3:8d3:1319:8a2e:370:7348]:7946";
         ConnectionSettings settings;
         settings.mode = AccessMode::Join;
@@ -119,6 +119,12 @@ private Q_SLOTS:
         QCOMPARE(visibleText("overviewAddress0"), address);
         find<QPushButton>("overviewCopy").click();
         QCOMPARE(QGuiApplication::clipboard()->text(), address);
+        events::SessionStarted closed = started;
+        closed.isMembersOnly = true;
+        m_session.apply(EventBuilder().add(closed).add(state).take());
+        QCOMPARE(visibleText("overviewAddress0"), "");
+        m_session.apply(EventBuilder().add(started).add(state).take());
+        QCOMPARE(visibleText("overviewAddress0"), address);
         m_session.setEnded({});
         QCOMPARE(visibleText("overviewAddress0"), "");
     }

@@ -107,10 +107,13 @@ TEST_P(ClusterSeparation, StaysDuringAFastScaleUp) {
     EXPECT_EQ(laptop.host.status().counts.alive, 41u);
 }
 
-TEST_P(ClusterSeparation, LetsANewNodeJoinThroughTheLocalNode) {
+TEST_P(ClusterSeparation, AdmitsANewNodeOnlyThroughTheCluster) {
     ClusterAgent& agent = world.agents.emplace_back(laptop.cluster, "new", 9, 'a', GetParam(), 9);
     agent.join({laptopIp(0), kDefaultPort});
-    EXPECT_TRUE(laptop.await([&] { return world.find(2)->listsAsAlive("new"); }));
+    EXPECT_FALSE(laptop.await([&] { return world.find(2)->listsAsAlive("new"); }));
+    agent.join(ClusterAgent::addressOf(1));
+    EXPECT_TRUE(laptop.await([&] { return laptop.host.status().counts.alive == 5; }));
+    EXPECT_TRUE(world.awaitLaptopInA());
 }
 
 TEST_P(ClusterSeparation, KeepsItsIncarnationWhenItDiscardsTheMemberList) {

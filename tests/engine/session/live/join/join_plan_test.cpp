@@ -284,6 +284,7 @@ TEST(JoinPlan, BindsToLoopbackOrAsksBeforeExposingALoopbackNode) {
         {{"127.0.0.1:7000"}, {"127.0.0.1:7000", "10.0.0.1:7946"}, "", true},
         {{"127.0.0.1:7000", "10.0.0.1"}, {"127.0.0.1:7000"}, "", true},
         {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "", false, "0.0.0.0"},
+        {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "127.0.0.1", false, ":7950"},
         {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "", true, "", "10.0.0.9"},
         {{"127.0.0.1:7000"}, {"127.0.0.1:7000"}, "127.0.0.2", false, "", "127.0.0.2:7946"}};
     for (const auto& entry : cases) {
@@ -527,7 +528,9 @@ TEST(ClusterFilter, AdmitsASingleNodeUnlessItsSerfStateNamesTheLocalNode) {
         app_protocols::SerfPushPull state;
         state.statusLTimes[named] = 1;
         single.state = app_protocols::encode(state);
-        Laptop laptop;
+        sim::ClusterOptions options = smallCluster();
+        options.meta = [](sim::HostId) { return base::toBytes("swimscope=0.8.0"); };
+        Laptop laptop(options);
         single.start(laptop.cluster);
         laptop.join();
         single.submit(laptop.cluster, swim::Join{{"10.9.0.1"}});
@@ -570,7 +573,8 @@ TEST(ClusterFilter, LeavesTheHealingOfAPartitionToTheCluster) {
 }
 
 TEST(ClusterFilter, LearnsTheSourceAddressOfANodeBehindNat) {
-    ClusterFilter filter("laptop", /*acceptsAnyPeer=*/false, std::make_shared<KnownNodes>());
+    ClusterFilter filter("laptop", ClusterFilter::Admission::NewNodes,
+                         std::make_shared<KnownNodes>());
     swim::Member member;
     member.identity =
         swim::Identity::create({"n1", *base::Endpoint::parse("10.0.0.1:7946"), {}, {}});
@@ -602,7 +606,8 @@ struct FilterWithMember : testing::Test {
 
     const base::Endpoint member = *base::Endpoint::parse("10.0.0.1:7001");
     const base::Endpoint stranger = *base::Endpoint::parse("10.0.0.2:7002");
-    ClusterFilter filter{"laptop", /*acceptsAnyPeer=*/false, std::make_shared<KnownNodes>()};
+    ClusterFilter filter{"laptop", ClusterFilter::Admission::NewNodes,
+                         std::make_shared<KnownNodes>()};
 };
 
 TEST_F(FilterWithMember, DeliversAnEnvelopeOfAStrangerOnlyIfItIsNotRelayed) {
@@ -617,12 +622,12 @@ TEST_F(FilterWithMember, DeliversAnEnvelopeOfAStrangerOnlyIfItIsNotRelayed) {
 TEST_F(FilterWithMember, AcceptsOnlyPollsAfterASuspend) {
     const auto list = listOf("n1", member);
     filter.setTime(base::Instant() + kSuspendGap);
-    EXPECT_FALSE(filter.checkRequest(list, {}));
+    EXPECT_FALSE(filter.checkRequest(member.ip, list, {}));
     EXPECT_FALSE(filter.checkReply(member, list, {}));
     filter.setTime(base::Instant() + kSuspendGap + 1ms);
-    EXPECT_TRUE(filter.checkRequest(list, {}));
-    EXPECT_TRUE(filter.checkRequest({}, base::asBytes("state")));
-    EXPECT_FALSE(filter.checkRequest({}, {}));
+    EXPECT_TRUE(filter.checkRequest(member.ip, list, {}));
+    EXPECT_TRUE(filter.checkRequest(member.ip, {}, base::asBytes("state")));
+    EXPECT_FALSE(filter.checkRequest(member.ip, {}, {}));
     EXPECT_TRUE(filter.checkReply(member, list, {}));
     EXPECT_FALSE(filter.isAnsweringProbes());
 }

@@ -10,6 +10,8 @@ namespace {
 class NameConflictCheck : public testing::Test {
 protected:
     void SetUp() override {
+        // Lets each claimant announce itself through the local node.
+        laptop.settings.allowMerge = true;
         laptop.join();
         localAddress = laptop.all<events::SessionStarted>().back().address;
         laptop.cluster.runFor(20s);
