@@ -47,6 +47,8 @@ struct JoinRisk {
         TagEffect,
         /// Other hosts can reach nodes on loopback through the local node.
         LoopbackExposure,
+        /// The cluster may not be the one that the session has joined or observed.
+        OtherCluster,
     };
     Kind kind = Kind::Membership;
     /// Complete sentences.

@@ -560,6 +560,8 @@ std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value) {
             return pb::JOIN_RISK_KIND_TAG_EFFECT;
         case events::JoinRisk::Kind::LoopbackExposure:
             return pb::JOIN_RISK_KIND_LOOPBACK_EXPOSURE;
+        case events::JoinRisk::Kind::OtherCluster:
+            return pb::JOIN_RISK_KIND_OTHER_CLUSTER;
     }
     return std::nullopt;
 }

@@ -36,7 +36,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
 /// Returns the risks whose consent applies to one join only.
 events::JoinRiskKinds listSingleJoinRisks() {
     using enum events::JoinRisk::Kind;
-    return {Membership, TagEffect, Merge, InboundUdp};
+    return {Membership, TagEffect, Merge, InboundUdp, OtherCluster};
 }
 
 swim::Timing findClosestPreset(base::Duration probeTimeout) {
@@ -337,7 +337,7 @@ void ModeMachine::handleResult(base::Instant now, JoinSupervisor::Result result)
         *m_formerMembers = std::get<JoinSupervisor::ClusterReplaced>(result).members;
         m_observedMembers = {};
         m_crashes = {};
-        if (!enterJoinMode(now, std::nullopt, request)) {
+        if (!enterJoinMode(now, std::nullopt, request, /*followsReplacement=*/true)) {
             enterObserveMode(now, AccessMode::Observe);
         }
     }
@@ -376,7 +376,7 @@ void ModeMachine::destroySupervisor(base::Instant now) {
 
 base::Status ModeMachine::enterJoinMode(base::Instant now,
                                         const std::optional<base::Endpoint>& owner,
-                                        JoinCommand request) {
+                                        JoinCommand request, bool followsReplacement) {
     const LiveSettings& settings = m_config.settings;
     if (settings.mode != AccessMode::Join && m_config.bind.port != 0) {
         // The poller has bound the configured port, so the local node takes an ephemeral port.
@@ -405,7 +405,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     if (request.seeds.empty()) {
         m_join->expectMembers(m_observedMembers);
     }
-    m_join->start(now, std::move(request));
+    m_join->start(now, std::move(request), followsReplacement);
     return status;
 }
 

@@ -100,7 +100,7 @@ private:
     /// Starts a supervisor, or reports why that failed. `owner` is the address of a
     /// node that already uses the name.
     base::Status enterJoinMode(base::Instant now, const std::optional<base::Endpoint>& owner,
-                               JoinCommand request = {});
+                               JoinCommand request = {}, bool followsReplacement = false);
     void enterObserveMode(base::Instant now, AccessMode mode);
     void warnAboutTags();
     void reportObserving(base::Instant now);

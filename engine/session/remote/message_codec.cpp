@@ -74,7 +74,7 @@ constexpr auto findLast(AccessMode) {
     return AccessMode::Join;
 }
 constexpr auto findLast(events::JoinRisk::Kind) {
-    return events::JoinRisk::Kind::LoopbackExposure;
+    return events::JoinRisk::Kind::OtherCluster;
 }
 constexpr auto findLast(KeysCommand::Action) {
     return KeysCommand::Action::Remove;

@@ -552,7 +552,8 @@ ChoiceFormat<Risk> makeRiskFormat() {
              {"ack-format", Risk::AckFormat},
              {"crash", Risk::Crash},
              {"tag-effect", Risk::TagEffect},
-             {"loopback-exposure", Risk::LoopbackExposure}}};
+             {"loopback-exposure", Risk::LoopbackExposure},
+             {"other-cluster", Risk::OtherCluster}}};
 }
 
 /// Returns the risks that --force accepts.

@@ -326,8 +326,9 @@ io::Task<> JoinChecks::awaitRiskChange(const events::JoinPlan& plan) {
         co_await m_inbox.receive<poller::ReverseProbeReceived>(base::Instant::max());
         co_return;
     }
-    // Clusters can merge, and a lookup of the name can succeed later.
-    const bool canEnd = risks.contains(Risk::Merge) || risks.contains(Risk::NameReuse);
+    // Clusters can merge, a lookup of the name can succeed, and the former members can return.
+    const bool canEnd = risks.contains(Risk::Merge) || risks.contains(Risk::NameReuse) ||
+                        risks.contains(Risk::OtherCluster);
     do {
         co_await m_inbox.wait(kRiskRecheckInterval);
     } while (!canEnd || m_monitor.polls().isPaused());

@@ -395,6 +395,11 @@ DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
     if (!facts.view) {
         return risks;
     }
+    if (facts.isOtherCluster) {
+        addRisk(risks, RiskKind::OtherCluster,
+                base::phrase("This may be another cluster, because at least half of its nodes are "
+                             "new to this session."));
+    }
     const ProgramRows peers = listLiveProgramNodes(*facts.view, settings.name);
     const bool isLoopback =
         peers.empty() ? facts.address.ip.isLoopback() : std::ranges::all_of(peers, isOnLoopback);

@@ -51,6 +51,8 @@ struct JoinFacts {
     /// See JoinChecks::checkSerfName().
     std::optional<base::Phrase> nameRisk = {};
     bool mergesClusters = false;
+    /// See events::JoinRisk::Kind::OtherCluster.
+    bool isOtherCluster = false;
     bool isUdpBlocked = false;
     /// See JoinCrashDetector::hasSuspectedCrash().
     bool hasSuspectedCrash = false;

@@ -181,7 +181,9 @@ io::Task<> JoinSupervisor::runAttempt() {
             if (!planned) {
                 continue;
             }
-            if (!provideNode(*planned, *formerMembers())) {
+            const bool isOtherCluster = planned->plan.hasRisk(JoinRiskKind::OtherCluster);
+            const KnownNodes members = isOtherCluster ? selector.listBestNodes() : *formerMembers();
+            if (!provideNode(*planned, members)) {
                 co_return;
             }
             const std::vector targets = listDialTargets(selector);
@@ -218,6 +220,7 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     }
 
     facts.mergesClusters = hasTwoClusters && !allowsMerge();
+    facts.isOtherCluster = !allowsMerge() && (m_followsReplacement || selector.mayBeOtherCluster());
     const std::optional<PlannedJoin> planned = co_await checkAndPlan(selector, views, facts);
     if (!planned) {
         co_return std::nullopt;
@@ -554,6 +557,10 @@ bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& m
     if (!hasPeers()) {
         *m_sessionMembers = members;
         m_candidateMembers.reset();
+        // The cluster is now the session's, and the consent does not extend to its successor.
+        m_followsReplacement = false;
+        m_facts.isOtherCluster = false;
+        m_settings.withdrawConsent({JoinRiskKind::OtherCluster});
     }
     if (!m_node || (!hasPeers() && m_node->exposedValues() != planned.exposedValues())) {
         stopNode();
@@ -631,8 +638,9 @@ void JoinSupervisor::expectMembers(const KnownNodes& members) {
     }
 }
 
-void JoinSupervisor::start(base::Instant now, JoinCommand request) {
+void JoinSupervisor::start(base::Instant now, JoinCommand request, bool followsReplacement) {
     m_inbox.setTime(now);
+    m_followsReplacement = followsReplacement;
     m_request = std::move(request);
     m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
     if (!listSeeds().empty()) {

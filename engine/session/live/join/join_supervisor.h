@@ -98,7 +98,9 @@ public:
     /// of the first seed that responds. Has no effect on a later join. Call it before start().
     void expectMembers(const KnownNodes& members);
     /// Starts the first attempt. The seeds of `request` are added to the settings if it succeeds.
-    void start(base::Instant now, JoinCommand request);
+    /// With `followsReplacement`, the session's cluster has been replaced, so the join needs
+    /// consent.
+    void start(base::Instant now, JoinCommand request, bool followsReplacement = false);
     /// Destroys the node without a leave and fails all unfinished commands.
     void stop(base::Instant now);
     /// Stops, and starts the next attempt with the current settings.
@@ -268,6 +270,8 @@ private:
 
     // Kept between attempts.
     bool m_acceptsAnyPeer = false;
+    /// See start(). Cleared when a plan is settled.
+    bool m_followsReplacement = false;
     /// The command that has started Join mode, until it succeeds or another one replaces it.
     JoinCommand m_request;
     /// The cluster that the attempt searches for, which starts as a copy of `m_sessionMembers`. It

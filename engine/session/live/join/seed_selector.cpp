@@ -94,6 +94,17 @@ bool SeedSelector::isConfident() const {
     return hasMostFormerMembers || (m_bestRank.hasApplicationNode && m_bestRank.namesLocalNode);
 }
 
+bool SeedSelector::mayBeOtherCluster() const {
+    const bool hasFewFormerMembers = 2 * m_bestRank.formerMemberCount <= listBestNodes().size();
+    return !m_search.formerMembers->isEmpty() && !isConfident() && hasFewFormerMembers;
+}
+
+KnownNodes SeedSelector::listBestNodes() const {
+    KnownNodes nodes;
+    nodes.add(selectIdentifyingNodes(listPeers(*m_best, m_search.name)));
+    return nodes;
+}
+
 bool SeedSelector::confirms(const poller::MemberView& view) const {
     const auto viewRank = rank(view);
     return viewRank && 2 * viewRank->formerMemberCount >= m_bestRank.formerMemberCount;

@@ -45,6 +45,10 @@ public:
     /// Returns false if best() may belong to another cluster, to which a few former members have
     /// moved.
     bool isConfident() const;
+    /// Returns true unless isConfident(), or most identifying nodes of best() are former members.
+    bool mayBeOtherCluster() const;
+    /// Returns the identifying nodes of best().
+    KnownNodes listBestNodes() const;
     /// Returns true if `view` still identifies the cluster as well as best() did.
     bool confirms(const poller::MemberView& view) const;
     /// Returns true if only foreign lists of seeds have arrived, for kClusterReplacedTime.

@@ -200,6 +200,83 @@ TEST_F(PendingConsent, DoesNotAnnounceANameThatHasBeenTaken) {
     EXPECT_EQ(laptop.host.nodeConnections, 0u);
 }
 
+/// The laptop has joined the cluster 'a' on the hosts 1 to 3. The parameter is true for Serf, whose
+/// join needs no other consent.
+class ReplacedCluster : public testing::TestWithParam<bool> {
+protected:
+    void SetUp() override {
+        world.startRange(1, 3, 'a');
+        laptop.start();
+        ASSERT_TRUE(world.awaitLaptopInA());
+        laptop.cluster.runFor(kJoinCrashWindow + 1s);
+    }
+    void stopAllAgents() {
+        for (ClusterAgent* agent : world.running()) {
+            agent->stop();
+        }
+        laptop.cluster.runFor(2min);
+    }
+    /// Starts the cluster 'b', to which the node on `host` moves with its name and address.
+    void moveToB(int host) {
+        world.startRange(4, 5, 'b');
+        laptop.host.setCutOff(true);
+        world.start(host, 'b');
+        laptop.cluster.runFor(5s);
+        laptop.host.setCutOff(false);
+        laptop.cluster.runFor(2min);
+    }
+    testing::AssertionResult asksAboutAnotherCluster() const {
+        const events::ConnectionState state = laptop.state();
+        if (state.kind == StateKind::Refused &&
+            state.plan->openRisks().contains(Risk::OtherCluster)) {
+            return testing::AssertionSuccess();
+        }
+        return testing::AssertionFailure() << laptop.transcript();
+    }
+
+    TwoClusters world{GetParam()};
+    Laptop& laptop = world.laptop;
+};
+
+TEST_P(ReplacedCluster, NeedsConsentEachTime) {
+    for (const std::string name : {"x", "y"}) {
+        stopAllAgents();
+        const ClusterAgent& replacement = world.start(1, 'b', name);
+        laptop.cluster.runFor(2min);
+        ASSERT_TRUE(asksAboutAnotherCluster());
+        EXPECT_FALSE(replacement.hasListedLaptop);
+        ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+        laptop.cluster.runFor(1min);
+        ASSERT_TRUE(replacement.listsAsAlive("laptop")) << laptop.transcript();
+    }
+}
+
+TEST_P(ReplacedCluster, FollowsAMovedMemberOnlyWithConsent) {
+    stopAllAgents();
+    moveToB(2);
+    ASSERT_TRUE(asksAboutAnotherCluster());
+    EXPECT_FALSE(world.hasBListedLaptop());
+    ASSERT_TRUE(laptop.execute(AcceptJoinCommand{}).ok);
+    laptop.cluster.runFor(1min);
+    EXPECT_TRUE(world.find(4)->listsAsAlive("laptop")) << laptop.transcript();
+
+    laptop.host.suspend(5min, laptopIp(0));
+    laptop.cluster.runFor(1min);
+    EXPECT_EQ(laptop.state().kind, StateKind::Joined) << laptop.transcript();
+}
+
+TEST_P(ReplacedCluster, StopsAskingWhenTheFormerMembersReturn) {
+    stopAllAgents();
+    moveToB(2);
+    ASSERT_TRUE(asksAboutAnotherCluster());
+    world.start(1, 'a');
+    world.start(3, 'a');
+    EXPECT_TRUE(world.awaitLaptopInA());
+    EXPECT_FALSE(world.hasBListedLaptop());
+}
+
+INSTANTIATE_TEST_SUITE_P(PlainAndSerf, ReplacedCluster, testing::Bool());
+
 TEST(FirstJoin, EntersTheObservedClusterAfterItsSeedHasGone) {
     for (const bool isSerf : {false, true}) {
         for (const std::string newName : {"", "moved", "n1"}) {

@@ -113,14 +113,12 @@ TEST_P(SwimscopePeers, FollowAgentsThatReturnUnderNewNames) {
         EXPECT_EQ(peers[0].state.text.english(),
                   "The local node's only remaining peers are other Swimscope nodes.");
         startAgents(prefix);
-        if (!isSerf) {
-            // Each session needs its own consent for an unknown program.
-            for (Peer& peer : peers) {
-                ASSERT_EQ(peer.state.kind, StateKind::Refused) << peer.log;
-                EXPECT_FALSE(world.find(1)->node->find(peer.settings.name));
-                peer.host.submit(AcceptJoinCommand{});
-                network.runFor(1min);
-            }
+        // Each session needs its own consent.
+        for (Peer& peer : peers) {
+            ASSERT_EQ(peer.state.kind, StateKind::Refused) << peer.log;
+            EXPECT_FALSE(world.find(1)->node->find(peer.settings.name));
+            peer.host.submit(AcceptJoinCommand{});
+            network.runFor(1min);
         }
         expectListedByAgents();
         stopAgents();
@@ -145,8 +143,7 @@ TEST_P(SwimscopePeers, TakeNoPeerAlongToAnotherCluster) {
     }
     network.runFor(2min);
     EXPECT_TRUE(world.find(1)->listsAsAlive("scope-2")) << peers[1].log;
-    // The plan for Serf needs no consent.
-    EXPECT_EQ(world.find(1)->listsAsAlive("scope-1"), isSerf) << peers[0].log;
+    EXPECT_FALSE(world.find(1)->listsAsAlive("scope-1")) << peers[0].log;
 }
 
 TEST_P(SwimscopePeers, ReturnToTheAgentsAfterRejoiningEachOther) {
