@@ -4,7 +4,6 @@
 #include <chrono>
 
 #include "engine/app_protocols/member_role.h"
-#include "engine/diagnosis/input/saved_member.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/status/cluster_status.h"
 
@@ -23,6 +22,14 @@ bool isDefaultNodeName(std::string_view name) {
     return name == "swimscope" || name.starts_with("swimscope-");
 }
 
+bool isProgramNode(std::string_view name, base::BytesView meta) {
+    return !isDefaultNodeName(name) && !app_protocols::isSwimscope(meta);
+}
+
+bool isProgramRow(const poller::ViewRow& row) {
+    return isProgramNode(row.name(), row.identity->meta());
+}
+
 bool hasStopped(diagnosis::Verdict verdict) {
     return verdict == diagnosis::Verdict::Dead || verdict == diagnosis::Verdict::Left;
 }
@@ -30,20 +37,30 @@ bool hasStopped(diagnosis::Verdict verdict) {
 }  // namespace
 
 IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::string_view localName) {
-    IdentifyingNodes nodes;
+    IdentifyingNodes programNodes;
+    IdentifyingNodes swimscopeNodes;
     for (const poller::ViewRow& row : view.rows) {
-        const bool isSwimscopeNode = row.name() == localName || isDefaultNodeName(row.name()) ||
-                                     app_protocols::isSwimscope(row.identity->meta());
-        if (!isSwimscopeNode) {
-            nodes.push_back(row);
+        if (row.name() != localName) {
+            (isProgramRow(row) ? programNodes : swimscopeNodes).push_back(row);
         }
     }
-    return nodes;
+    if (programNodes.empty()) {
+        return swimscopeNodes;
+    }
+    return programNodes;
+}
+
+bool hasProgramNodes(const IdentifyingNodes& list) {
+    return std::ranges::any_of(list, isProgramRow);
 }
 
 ClusterNodes::ClusterNodes(std::span<const diagnosis::SavedMember> saved) {
+    const auto runsProgram = [](const diagnosis::SavedMember& member) {
+        return isProgramNode(member.name, member.meta);
+    };
+    const bool hasProgram = std::ranges::any_of(saved, runsProgram);
     for (const diagnosis::SavedMember& member : saved) {
-        if (diagnosis::isSwimscopeNode(member)) {
+        if (hasProgram && !runsProgram(member)) {
             continue;
         }
         m_nodes[member.name] = {.address = member.address,

@@ -28,9 +28,9 @@
 /// 2. While the cluster is observed, a list also *continues* it if more nodes have stayed than were
 ///    replaced, which is the smaller of the added and the missing nodes. A shared node has not
 ///    stayed if it returns after a stop, because it may have moved to another cluster.
-/// 3. Swimscope's nodes count on neither side, because one name and address can serve many
-///    clusters. They are the local node and the nodes with Swimscope's tag or default name, since
-///    most programs require metadata without that tag.
+/// 3. Swimscope's nodes count only in a cluster without other nodes, because one name and address
+///    can serve the clusters of many programs. They are the nodes with Swimscope's tag or default
+///    name, since most programs require metadata without that tag. The local node never counts.
 namespace swimscope::recording {
 
 /// The rows by which a member list identifies its cluster, sorted by name.
@@ -39,6 +39,8 @@ using IdentifyingNodes = std::vector<poller::ViewRow>;
 /// Returns an empty list if `view` identifies no cluster. `localName` is the name of the session's
 /// local node, or empty.
 IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::string_view localName);
+/// Returns true if `list` has a node other than Swimscope's.
+bool hasProgramNodes(const IdentifyingNodes& list);
 
 /// The nodes of the one cluster that a history holds. A session can observe several clusters,
 /// because the user has entered addresses of each, or because an address has changed its cluster.

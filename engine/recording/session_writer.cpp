@@ -361,7 +361,7 @@ void SessionWriter::handleInput(const diagnosis::Input& input) {
 
 void SessionWriter::handleView(const poller::MemberViewRef& view) {
     const IdentifyingNodes list = listIdentifyingNodes(*view, m_localName);
-    if (m_cluster && !list.empty() && !m_cluster->handleList(view->receivedAt, list)) {
+    if (m_cluster && hasProgramNodes(list) && !m_cluster->handleList(view->receivedAt, list)) {
         if (m_settings.file.empty() || !m_cluster->isSilent(view->receivedAt)) {
             return;
         }
@@ -376,8 +376,7 @@ void SessionWriter::identifyCluster() {
         return;
     }
     const IdentifyingNodes list = listIdentifyingNodes(*m_lastView, m_localName);
-    // A cluster of only Swimscope nodes matches no history, and gets a new one.
-    if (list.empty() && m_lastView->rows.size() < 2) {
+    if (list.empty()) {
         return;
     }
     m_isIdentified = true;
@@ -386,7 +385,8 @@ void SessionWriter::identifyCluster() {
     if (m_path.empty() && !m_settings.folder.empty()) {
         m_path = found.path.empty() ? makeHistoryPath(m_settings, list, m_now) : found.path;
     }
-    if (!m_cluster && !list.empty()) {
+    // A program that joins a cluster of Swimscope nodes replaces all its identifying nodes.
+    if (!m_cluster && hasProgramNodes(list)) {
         m_cluster = std::move(found.nodes);
         m_cluster->add(list);
     }

@@ -39,6 +39,8 @@ void NodeSummarizer::update(base::WallTime now, base::Instant instant,
                             const diagnosis::ClusterStatus& status,
                             const ClusterNodes::Exceptions& exceptions) {
     m_instant = instant;
+    m_hasOnlySwimscopeNodes =
+        std::ranges::all_of(status.members, &diagnosis::MemberStatus::isSwimscopeNode);
     std::vector<std::string> changed;
     assignAndListChanges(m_successors, status.successors, changed);
     assignAndListChanges(m_exceptions, exceptions, changed);
@@ -138,6 +140,14 @@ void NodeSummarizer::saveMember(base::WallTime now, const diagnosis::MemberStatu
     std::optional<diagnosis::SavedMember> saved =
         diagnosis::saveMember(member, subtractAge(now, m_instant - member.verdictSince()),
                               successor == m_successors.end() ? std::string() : successor->second);
+    if (!saved && m_hasOnlySwimscopeNodes) {
+        // The node is not restored, but it identifies this cluster.
+        saved = diagnosis::SavedMember{.name = std::string(member.name()),
+                                       .address = *address,
+                                       .verdict = member.verdict(),
+                                       .since = now,
+                                       .meta = base::toBytes(member.identity()->meta())};
+    }
     Value data;
     // A masked name would be restored as another node.
     if (saved && !base::containsKnownKey(member.name())) {

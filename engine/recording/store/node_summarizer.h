@@ -38,6 +38,7 @@ private:
     bool m_isConnectionLost = false;
     std::map<std::string, std::string, std::less<>> m_successors;
     ClusterNodes::Exceptions m_exceptions;
+    bool m_hasOnlySwimscopeNodes = false;
     base::Instant m_instant{};
 };
 

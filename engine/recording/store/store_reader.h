@@ -64,7 +64,7 @@ public:
     /// encryption was required.
     base::Result<diagnosis::HistoryRestored> readLastState();
     base::Result<StoredConnection> readConnection();
-    /// Returns only the nodes of readLastState(), which excludes Swimscope's nodes.
+    /// Returns the saved nodes. Swimscope's nodes are among them only if there are no others.
     base::Result<std::vector<diagnosis::SavedMember>> readSavedNodes();
 
     /// Returns the last journal entries before `end`, of the segments before `endSegmentId`.

@@ -335,7 +335,10 @@ void queryOutline(Database& database, TimeRange range, FindingCache& cache, Summ
 
 std::vector<diagnosis::SavedMember> querySavedNodes(Database& database) {
     std::vector<diagnosis::SavedMember> members = querySavedMembers(database);
-    std::erase_if(members, [](const auto& member) { return diagnosis::isSwimscopeNode(member); });
+    const auto isSwimscope = [](const auto& member) { return diagnosis::isSwimscopeNode(member); };
+    if (!std::ranges::all_of(members, isSwimscope)) {
+        std::erase_if(members, isSwimscope);
+    }
     return members;
 }
 

@@ -110,16 +110,18 @@ TEST_F(HistoryLookup, LoopbackSeedDoesNotIdentifyACluster) {
     }
 }
 
-TEST_F(HistoryLookup, SwimscopeNodesOfAListIdentifyNoCluster) {
+TEST_F(HistoryLookup, SwimscopeNodesIdentifyOnlyAClusterOfTheirOwn) {
     poller::MemberView view;
     const auto add = [&view](const char* name, std::string_view meta = {}) {
         view.rows.edit().push_back({makeMember(name, Verdict::Alive, meta).identity()});
     };
     add("local");
+    EXPECT_TRUE(listIdentifyingNodes(view, "local").empty());
     add("tagged", "swimscope=0.6.0");
     add("swimscope-laptop");
     add("~swimscope-laptop-2");
-    EXPECT_TRUE(listIdentifyingNodes(view, "local").empty());
+    EXPECT_EQ(listIdentifyingNodes(view, "local"),
+              IdentifyingNodes(view.rows.begin() + 1, view.rows.end()));
     add("a");
     EXPECT_EQ(listIdentifyingNodes(view, "local"), IdentifyingNodes{view.rows.back()});
 }

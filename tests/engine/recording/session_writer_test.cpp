@@ -422,7 +422,7 @@ TEST_F(RecordedSession, NodesThatFailedBeforeTheSessionAreNoOutage) {
     }
 }
 
-TEST_F(RecordedSession, ClusterOfSwimscopeNodesIsSaved) {
+TEST_F(RecordedSession, ClusterOfSwimscopeNodesContinuesItsHistory) {
     sim::ClusterOptions options = makeOptions(3);
     options.meta = [](sim::HostId) {
         return app_protocols::encodeTagMap({{"swimscope", "0.1.0"}});
@@ -436,7 +436,7 @@ TEST_F(RecordedSession, ClusterOfSwimscopeNodesIsSaved) {
     classroom.connect({.folder = folder});
     classroom.run(10s);
     EXPECT_TRUE(classroom.writer->state().isPersistent);
-    EXPECT_NE(classroom.writer->state().location, firstPath) << "nothing identifies the cluster";
+    EXPECT_EQ(classroom.writer->state().location, firstPath);
 }
 
 TEST_F(RecordedSession, ForeignFileIsNotOverwritten) {
