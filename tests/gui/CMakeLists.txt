@@ -45,7 +45,8 @@ foreach(folder models bridge widgets pages lab app)
   target_link_libraries(${program} PRIVATE ${library} Qt6::Test)
   swimscope_use_one_unit(${program} gui_${folder})
   target_compile_definitions(${program} PRIVATE
-    SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources")
+    SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources"
+    SWIMSCOPE_VECTORS="${CMAKE_SOURCE_DIR}/tests/vectors")
   if(folder MATCHES "^(models|bridge)$")
     add_dependencies(unit_tests ${program})
   endif()

@@ -9,6 +9,10 @@ add_test(NAME packaging.links COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/links_test.py)
 set_tests_properties(packaging.links PROPERTIES LABELS unit TIMEOUT 60)
 
+add_test(NAME packaging.stored_history COMMAND Python3::Interpreter -B
+  ${CMAKE_CURRENT_SOURCE_DIR}/stored_history_test.py $<TARGET_FILE:swimscope-node>)
+set_tests_properties(packaging.stored_history PROPERTIES LABELS unit TIMEOUT 120)
+
 # Runs packaging/run and packaging/test with stubs for apt and the build tools.
 add_test(NAME packaging.scripts COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
