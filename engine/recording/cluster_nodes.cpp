@@ -34,6 +34,15 @@ bool hasStopped(diagnosis::Verdict verdict) {
     return verdict == diagnosis::Verdict::Dead || verdict == diagnosis::Verdict::Left;
 }
 
+IdentifyingNodes toLiveRows(std::span<const RunningNode> nodes) {
+    IdentifyingNodes rows;
+    for (const RunningNode& node : nodes) {
+        rows.push_back({.identity = wire::Identity::create(node.name, node.address, {}, {}),
+                        .state = wire::NodeState::Alive});
+    }
+    return rows;
+}
+
 }  // namespace
 
 IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::string_view localName) {
@@ -52,6 +61,28 @@ IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::strin
 
 bool hasProgramNodes(const IdentifyingNodes& list) {
     return std::ranges::any_of(list, isProgramRow);
+}
+
+std::vector<RunningNode> listRunningNodes(const diagnosis::ClusterStatus& status,
+                                          std::string_view localName) {
+    poller::MemberView running;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        if (!hasStopped(member.verdict()) && !member.address().ip.empty()) {
+            running.rows.edit().push_back({.identity = member.identity()});
+        }
+    }
+    std::vector<RunningNode> nodes;
+    for (const poller::ViewRow& row : listIdentifyingNodes(running, localName)) {
+        const base::Endpoint address = row.identity->address();
+        nodes.push_back({std::string(row.name()), {address.ip.unmapped(), address.port}});
+    }
+    return nodes;
+}
+
+bool isSameCluster(std::span<const RunningNode> known, std::span<const RunningNode> current) {
+    ClusterNodes cluster;
+    cluster.add(toLiveRows(known));
+    return cluster.checkIdentity(toLiveRows(current), /*comparesAddresses=*/true) > 0;
 }
 
 ClusterNodes::ClusterNodes(std::span<const diagnosis::SavedMember> saved) {

@@ -42,6 +42,19 @@ IdentifyingNodes listIdentifyingNodes(const poller::MemberView& view, std::strin
 /// Returns true if `list` has a node other than Swimscope's.
 bool hasProgramNodes(const IdentifyingNodes& list);
 
+struct RunningNode {
+    std::string name;
+    base::Endpoint address;
+
+    bool operator==(const RunningNode&) const = default;
+};
+/// Returns the identifying nodes of `status` that have not stopped. The others may belong to a
+/// cluster that an address led to earlier.
+std::vector<RunningNode> listRunningNodes(const diagnosis::ClusterStatus& status,
+                                          std::string_view localName);
+/// Returns true if `current` passes the identity check for the cluster of `known`, with addresses.
+bool isSameCluster(std::span<const RunningNode> known, std::span<const RunningNode> current);
+
 /// The nodes of the one cluster that a history holds. A session can observe several clusters,
 /// because the user has entered addresses of each, or because an address has changed its cluster.
 /// Performs no I/O. Not thread-safe.

@@ -33,20 +33,12 @@ diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Pr
         hasRole ? *record.status.role() : products::all().describeMember(record.meta()));
 }
 
-/// Returns RecipientScope::address. A digest keeps the route's command out of saved messages.
-QString digestAddress(const ConnectionSettings& settings) {
-    if (settings.isDemo()) {
-        return QStringLiteral("demo");
-    }
-    if (!settings.hasSeeds() && !settings.attach()) {
-        return {};
-    }
-    QStringList parts = TextFormat::escapeNames(settings.seeds);
-    parts << TextFormat::escapeName(settings.attach() ? settings.attach()->socket : std::string())
-          << TextFormat::escapeName(settings.remoteCommand())
-          << TextFormat::escapeName(settings.label);
+/// Returns RecipientScope::route. A digest keeps the route's command out of saved messages.
+QString digestRoute(const ConnectionSettings& settings) {
+    const QString text = TextFormat::escapeName(settings.remoteCommand()) + u'\n' +
+                         TextFormat::escapeName(settings.label);
     return QString::fromLatin1(
-        QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).toHex());
+        QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha256).toHex());
 }
 
 }  // namespace
@@ -66,6 +58,7 @@ SendController::SendController(SessionBridge& bridge, const WindowWidgets& parts
     window.statusBar()->addPermanentWidget(m_allowSending);
     connect(m_allowSending, &QToolButton::clicked, this, &SendController::setSendingAllowed);
     ConsolePane& console = parts.pages->messages();
+    console.composer().setScopeLookup([this] { return findRecipientScope(); });
     connect(&console, &ConsolePane::sendRequested, this, &SendController::send);
     connect(&console, &ConsolePane::unlockRequested, this, &SendController::applyRemedy);
     connect(&parts.pages->compare(), &ComparePage::measureRequested, this,
@@ -109,14 +102,19 @@ void SendController::refresh() {
                   : tr("Message sending is locked. Click to unlock it for this session."));
 
     ConsolePane& console = m_widgets.pages->messages();
-    const ClusterProfile& cluster = m_connections.clusterProfile();
-    const std::string product(status.cluster().product().traits().id);
-    console.composer().setRecipientScope(
-        m_connections.isShowingFile() ? RecipientScope()
-                                      : RecipientScope{cluster.id, digestAddress(cluster.settings),
-                                                       QString::fromStdString(product)});
     console.setSendContext(status.sendContext());
     console.setSendLocks(lock, findLock(events::Delivery::Broadcast));
+}
+
+RecipientScope SendController::findRecipientScope() const {
+    const diagnosis::ClusterStatusRef& status = m_bridge.findings().status();
+    if (!status || m_connections.isShowingFile()) {
+        return {};
+    }
+    const ClusterProfile& cluster = m_connections.clusterProfile();
+    const std::optional<NodeName>& local = m_bridge.status().nodeName();
+    return {cluster.id, digestRoute(cluster.settings),
+            recording::listRunningNodes(*status, local ? local->wireBytes() : "")};
 }
 
 bool SendController::isProduction() const {

@@ -31,6 +31,7 @@ private:
     /// Decides whether a message may be sent with `method`. Returns nullopt if so.
     std::optional<SendLock> findLock(events::Delivery method) const;
     void applyRemedy(SendLock::Remedy remedy);
+    RecipientScope findRecipientScope() const;
     bool isProduction() const;
     /// Allowing requires confirmation.
     void setSendingAllowed(bool allowed);

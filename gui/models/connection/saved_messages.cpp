@@ -22,6 +22,12 @@
 namespace swimscope::gui {
 namespace {
 
+/// A file without a version has version 1, which Swimscope 0.7 and 0.8 wrote. It identifies the
+/// cluster of its recipients only by the entered address.
+constexpr int kSavedMessageVersion = 2;
+/// Room for the largest payload and the nodes of the largest cluster.
+constexpr qint64 kMaxSavedMessageBytes = 32 << 20;
+
 constexpr events::Delivery kSavedDeliveries[] = {
     events::Delivery::Reliable, events::Delivery::BestEffort, events::Delivery::Broadcast,
     events::Delivery::UserEvent, events::Delivery::Query};
@@ -59,9 +65,37 @@ QList<RecipientEntry> decodeRecipients(const QJsonArray& array) {
     return recipients.size() == array.size() ? recipients : QList<RecipientEntry>();
 }
 
+/// A node name may contain any bytes.
+QJsonObject encodeScope(const RecipientScope& scope) {
+    QJsonArray nodes;
+    for (const recording::RunningNode& node : scope.nodes) {
+        const QByteArray name = QByteArray::fromStdString(node.name).toPercentEncoding();
+        nodes.append(QJsonObject{{"name", QString::fromLatin1(name)},
+                                 {"address", QString::fromStdString(node.address.toString())}});
+    }
+    return {{"profile", scope.profile}, {"route", scope.route}, {"nodes", nodes}};
+}
+
+/// Returns no nodes if one is invalid, because the remaining ones could match another cluster.
+RecipientScope decodeScope(const QJsonObject& object) {
+    RecipientScope scope{object["profile"].toString(), object["route"].toString()};
+    for (const auto& value : object["nodes"].toArray()) {
+        const QJsonObject node = value.toObject();
+        const QByteArray name = QByteArray::fromPercentEncoding(node["name"].toString().toUtf8());
+        const auto address = base::Endpoint::parse(node["address"].toString().toStdString());
+        if (!address) {
+            scope.nodes.clear();
+            break;
+        }
+        scope.nodes.push_back({name.toStdString(), *address});
+    }
+    return scope;
+}
+
 QByteArray encodeSavedMessage(const SavedMessage& saved) {
     const OutgoingMessage& message = saved.message;
-    QJsonObject object{{"name", saved.name},
+    QJsonObject object{{"version", kSavedMessageVersion},
+                       {"name", saved.name},
                        {"delivery", events::deliveryName(message.delivery)},
                        {"base64", QString::fromLatin1(message.payload.toBase64())}};
     if (message.delivery == events::Delivery::UserEvent) {
@@ -73,9 +107,7 @@ QByteArray encodeSavedMessage(const SavedMessage& saved) {
     }
     if (!saved.recipients.isEmpty()) {
         object["recipients"] = encodeRecipients(saved.recipients);
-        object["cluster"] = QJsonObject{{"profile", saved.scope.profile},
-                                        {"address", saved.scope.address},
-                                        {"product", saved.scope.product}};
+        object["cluster"] = encodeScope(saved.scope);
     }
     return QJsonDocument(object).toJson();
 }
@@ -86,8 +118,11 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) {
         return std::nullopt;
     }
-    const QJsonObject object =
-        QJsonDocument::fromJson(file.read(2 * SavedMessages::kMaxPayloadBytes)).object();
+    const QJsonObject object = QJsonDocument::fromJson(file.read(kMaxSavedMessageBytes)).object();
+    const int version = object.contains("version") ? object["version"].toInt() : 1;
+    if (version < 1 || version > kSavedMessageVersion) {
+        return std::nullopt;
+    }
     const auto payload = QByteArray::fromBase64Encoding(object["base64"].toString().toLatin1(),
                                                         QByteArray::AbortOnBase64DecodingErrors);
     const auto delivery = std::ranges::find_if(kSavedDeliveries, [&object](events::Delivery each) {
@@ -105,21 +140,17 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
     if (const int seconds = object["timeoutSeconds"].toInt(); seconds > 0) {
         message.timeout = std::chrono::seconds(seconds);
     }
-    const QJsonValue cluster = object["cluster"];
-    return SavedMessage{name,
-                        message,
-                        decodeRecipients(object["recipients"].toArray()),
-                        {cluster["profile"].toString(), cluster["address"].toString(),
-                         cluster["product"].toString()}};
+    return SavedMessage{name, message, decodeRecipients(object["recipients"].toArray()),
+                        decodeScope(object["cluster"].toObject())};
 }
 
 }  // namespace
 
-bool RecipientScope::matches(const RecipientScope& other) const {
-    if (!profile.isEmpty() && !other.profile.isEmpty()) {
-        return profile == other.profile;
-    }
-    return !address.isEmpty() && address == other.address && product == other.product;
+bool RecipientScope::matches(const RecipientScope& current) const {
+    const bool isOtherProfile =
+        !profile.isEmpty() && !current.profile.isEmpty() && profile != current.profile;
+    return !isOtherProfile && route == current.route &&
+           recording::isSameCluster(nodes, current.nodes);
 }
 
 QString SavedMessages::defaultDirectory() {
@@ -176,7 +207,12 @@ QString SavedMessages::save(const SavedMessage& saved) const {
     const auto hasKey = [](const QString& text) {
         return base::containsKnownKey(text.toStdString());
     };
-    if (hasKey(saved.name) ||
+    const auto nameHasKey = [](const recording::RunningNode& node) {
+        return base::containsKnownKey(node.name);
+    };
+    const bool storesNodeWithKey =
+        !saved.recipients.isEmpty() && std::ranges::any_of(saved.scope.nodes, nameHasKey);
+    if (hasKey(saved.name) || storesNodeWithKey ||
         std::ranges::any_of(saved.recipients, hasKey, &RecipientEntry::text)) {
         return tr("The message contains a gossip key.");
     }
@@ -185,11 +221,16 @@ QString SavedMessages::save(const SavedMessage& saved) const {
     }
     const QString path = findPath(saved.name);
     if (contains(saved.name) && !readSavedMessage(path)) {
-        return tr("The file %1 of this name is damaged. Choose another name, or remove the file.")
+        return tr("The file %1 of this name is damaged or from a newer Swimscope. Choose another "
+                  "name, or remove the file.")
             .arg(path);
     }
+    const QByteArray text = encodeSavedMessage(saved);
+    if (text.size() > kMaxSavedMessageBytes) {
+        return tr("The names of the cluster's nodes are too long. Remove the recipients.");
+    }
     QDir().mkpath(m_directory);
-    return writeFile(path, encodeSavedMessage(saved), base::NewFileMode::Private);
+    return writeFile(path, text, base::NewFileMode::Private);
 }
 
 QString SavedMessages::rename(const QString& name, const QString& newName) const {

@@ -3,7 +3,9 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QStringList>
+#include <vector>
 
+#include "engine/recording/cluster_nodes.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/connection/recipient_entry.h"
 
@@ -13,13 +15,14 @@ namespace swimscope::gui {
 struct RecipientScope {
     /// The ID of the profile. Empty for a connection that is not saved.
     QString profile{};
-    /// A digest of the entered addresses, the route and the label. Empty if there is no address.
-    QString address{};
-    /// The ID of the product.
-    QString product{};
+    /// A digest of the label and of the command that reaches the cluster.
+    QString route{};
+    /// Empty in a file of version 1, whose cluster is therefore unknown.
+    std::vector<recording::RunningNode> nodes{};
 
-    /// Compares the profiles if both scopes have one, and otherwise the address and the product.
-    bool matches(const RecipientScope& other) const;
+    /// Applies the test by which a history recognizes its cluster: the routes are equal, no two
+    /// profiles differ, and the nodes pass the identity check.
+    bool matches(const RecipientScope& current) const;
 };
 
 struct SavedMessage {
@@ -33,7 +36,8 @@ struct SavedMessage {
 
 /// The messages that the user has saved under a name. Each is a private JSON file, and nothing is
 /// cached, so windows and processes do not overwrite each other's messages. A damaged file is never
-/// changed. Each function that changes a file returns a translated error, or an empty string.
+/// changed, nor is one of a newer version. Each function that changes a file returns a translated
+/// error, or an empty string.
 class SavedMessages {
     Q_DECLARE_TR_FUNCTIONS(SavedMessages)
 

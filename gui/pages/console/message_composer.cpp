@@ -124,7 +124,17 @@ void MessageComposer::makeNoteRow() {
         setDelivery(events::Delivery::BestEffort);
         m_recipients->setRecipients({});
     });
-    makeRowLayout(m_noteRow, {{m_note, 1}, m_useBestEffort, m_size}, {.spacing = 12});
+    m_useSavedRecipients =
+        makeButton(m_noteRow, QStringLiteral("useSavedRecipientsButton"), "link");
+    m_useSavedRecipients->setFont(fontForRole(FontRole::Small));
+    m_useSavedRecipients->setText(tr("Use them here"));
+    connect(m_useSavedRecipients, &QPushButton::clicked, this, [this] {
+        m_recipients->setEntries(m_withheldRecipients);
+        // The button is now hidden.
+        setFocus();
+    });
+    makeRowLayout(m_noteRow, {{m_note, 1}, m_useBestEffort, m_useSavedRecipients, m_size},
+                  {.spacing = 12});
 }
 
 void MessageComposer::makeOptionsRow() {
@@ -167,7 +177,7 @@ void MessageComposer::makeSavedButton() {
         if (!hasDraftInput(current) || current.payloadError) {
             return std::nullopt;
         }
-        SavedMessage saved{.name = {}, .message = current.message, .scope = m_scope};
+        SavedMessage saved{.name = {}, .message = current.message, .scope = m_findScope()};
         if (hasRecipientList(current.message.delivery)) {
             saved.recipients = m_recipients->entries();
         }
@@ -201,14 +211,15 @@ void MessageComposer::makeSendButtons() {
 void MessageComposer::loadSavedMessage(const SavedMessage& saved) {
     m_savedPayload = saved.message.payload;
     expandForPayload(saved.message.payload);
-    replaceDraft(saved.message,
-                 saved.scope.matches(m_scope) ? saved.recipients : QList<RecipientEntry>());
+    const bool isSameCluster = saved.scope.matches(m_findScope());
+    m_withheldRecipients = isSameCluster ? QList<RecipientEntry>() : saved.recipients;
+    replaceDraft(saved.message, isSameCluster ? saved.recipients : QList<RecipientEntry>());
     refresh();
     setFocus();
 }
 
 void MessageComposer::saveMessage(const OutgoingMessage& message) {
-    SavedMessage saved{.name = {}, .message = message, .scope = m_scope};
+    SavedMessage saved{.name = {}, .message = message, .scope = m_findScope()};
     for (const NodeName& node : message.nodes) {
         saved.recipients.append({RecipientEntry::Kind::Node, node.escaped()});
     }
@@ -510,6 +521,24 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
                                       : m_editor->viewName());
 }
 
+bool MessageComposer::awaitsRecipients(const MessageDraft& current) const {
+    return current.message.wasSeen && hasRecipientList(current.message.delivery) &&
+           m_recipients->isEmpty();
+}
+
+QString MessageComposer::describeWithheldRecipients() const {
+    constexpr qsizetype kMaxNamed = 3;
+    QStringList names;
+    for (const RecipientEntry& entry : m_withheldRecipients.mid(0, kMaxNamed)) {
+        names << entry.text;
+    }
+    if (m_withheldRecipients.size() > kMaxNamed) {
+        names << QStringLiteral("…");
+    }
+    return tr("The saved recipients (%1) were not restored, because this may be another cluster.")
+        .arg(TextFormat::joinList(names));
+}
+
 QString MessageComposer::findWarning(const MessageDraft& current) const {
     QString warning = m_editor->describeResizedField();
     if (warning.isEmpty()) {
@@ -547,6 +576,9 @@ MessageComposer::Note MessageComposer::chooseNote(const MessageDraft& current,
     if (findLock(method)) {
         return {Note::Kind::Lock, error};
     }
+    if (awaitsRecipients(current) && !m_withheldRecipients.isEmpty()) {
+        return {Note::Kind::WithheldRecipients, describeWithheldRecipients()};
+    }
     if (!error.isEmpty() &&
         (hasDraftInput(current) || current.failsWith(base::ErrorCode::Rejected))) {
         return {Note::Kind::InputError, error};
@@ -560,12 +592,9 @@ MessageComposer::Note MessageComposer::chooseNote(const MessageDraft& current,
 void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
     const Note note = chooseNote(current, error);
     const bool isInputError = note.kind == Note::Kind::InputError;
-    // In another cluster, a saved message loads without recipients, which is not the user's error.
-    const bool awaitsRecipients = current.message.wasSeen &&
-                                  hasRecipientList(current.message.delivery) &&
-                                  m_recipients->isEmpty();
     const char* tone = "secondary";
-    if (isInputError && !awaitsRecipients) {
+    // A saved message may have no recipients, which is not the user's error.
+    if (isInputError && !awaitsRecipients(current)) {
         tone = "error";
     } else if (note.kind == Note::Kind::Warning) {
         tone = "warning";
@@ -575,6 +604,7 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     m_note->setText(note.text);
     setStyleProperty(*m_note, "tone", QLatin1String(tone));
     m_useBestEffort->setVisible(canSendToAllInstead(current));
+    m_useSavedRecipients->setVisible(note.kind == Note::Kind::WithheldRecipients);
     m_size->setText(current.sizeText());
     m_size->setVisible(hasDraftInput(current) && !current.payloadError);
     const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);

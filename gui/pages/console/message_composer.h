@@ -2,6 +2,7 @@
 
 #include <QFrame>
 #include <QList>
+#include <functional>
 #include <optional>
 
 #include "gui/models/common/node_name.h"
@@ -65,8 +66,9 @@ public:
     void editMessage(const OutgoingMessage& message);
     /// Asks for a name, and adds `message` to the saved messages.
     void saveMessage(const OutgoingMessage& message);
-    /// Sets the current cluster, which decides whether a saved message loads with its recipients.
-    void setRecipientScope(const RecipientScope& scope) { m_scope = scope; }
+    /// Sets the source of the current cluster, which decides whether a saved message loads with its
+    /// recipients.
+    void setScopeLookup(std::function<RecipientScope()> lookup) { m_findScope = std::move(lookup); }
     void clearDraft();
     /// Collapses the editor and hides its options. The draft is kept.
     void closeEditor();
@@ -98,7 +100,7 @@ private:
     /// The line above the form.
     struct Note {
         /// The first kind that applies is shown. A Description needs the expanded editor.
-        enum class Kind { Lock, InputError, Warning, Description };
+        enum class Kind { Lock, WithheldRecipients, InputError, Warning, Description };
 
         Kind kind;
         QString text;
@@ -138,6 +140,9 @@ private:
     bool canSendToAllInstead(const MessageDraft& current) const;
     void refreshLock(const MessageDraft& current);
     void refreshOptions(const OutgoingMessage& message);
+    /// Returns true if `current` is a saved message whose recipients the user has yet to choose.
+    bool awaitsRecipients(const MessageDraft& current) const;
+    QString describeWithheldRecipients() const;
     QString findWarning(const MessageDraft& current) const;
     QString describeDraft(const MessageDraft& current) const;
     /// `error` is the result of validationError().
@@ -165,6 +170,7 @@ private:
     QWidget* m_noteRow;
     QLabel* m_note;
     QPushButton* m_useBestEffort;
+    QPushButton* m_useSavedRecipients;
     QLabel* m_size;
     QPushButton* m_unlock;
     QPushButton* m_send;
@@ -175,7 +181,9 @@ private:
     bool m_isRecipientSuggested = false;
     /// The payload of the saved message that was loaded last.
     std::optional<QByteArray> m_savedPayload;
-    RecipientScope m_scope;
+    /// The recipients of that message, if it may have been saved in another cluster.
+    QList<RecipientEntry> m_withheldRecipients;
+    std::function<RecipientScope()> m_findScope = [] { return RecipientScope(); };
     /// Unset until the user or a loaded message has selected or cleared the envelope.
     std::optional<bool> m_envelopeChoice;
     DraftHistory m_history;

@@ -54,10 +54,13 @@ void SavedMessageMenu::fill() {
         m_deleteMenu->addAction(text, this, [this, name = saved.name] { remove(name); });
     }
     if (!listing.damagedFiles.isEmpty()) {
-        addAction(tr("%n damaged file(s)…", nullptr, static_cast<int>(listing.damagedFiles.size())),
-                  this, [this, paths = listing.damagedFiles] {
-                      showError(tr("Cannot read saved messages"), paths.join(u'\n'));
-                  });
+        addAction(
+            tr("%n unreadable file(s)…", nullptr, static_cast<int>(listing.damagedFiles.size())),
+            this, [this, paths = listing.damagedFiles] {
+                showError(tr("Cannot read saved messages"),
+                          tr("These files are damaged or from a newer Swimscope:") + u'\n' +
+                              paths.join(u'\n'));
+            });
     }
     addSeparator();
     const std::optional<SavedMessage> draft = m_composer.readDraft();

@@ -42,6 +42,17 @@ class SavedMessageMenuTest : public QObject {
         }
         return nullptr;
     }
+    /// Each word of `nodes` is a letter for the name and a digit for the address.
+    static RecipientScope makeScope(const QString& profile, const QString& route,
+                                    const QString& nodes) {
+        RecipientScope scope{profile, route};
+        for (const QString& node : nodes.split(u' ', Qt::SkipEmptyParts)) {
+            scope.nodes.push_back(
+                {"<节点 %41>\xff" + node.left(1).toStdString(),
+                 *swimscope::base::Endpoint::parse("10.0.0.1:700" + node.mid(1).toStdString())});
+        }
+        return scope;
+    }
     static void saveDraft(MessageComposer& composer, const QString& name) {
         QTimer::singleShot(0, &composer, [&composer, name] {
             auto* field = composer.findChild<QLineEdit*>("messageName");
@@ -96,24 +107,28 @@ private Q_SLOTS:
     void restoresRecipientsOnlyInTheirCluster_data() {
         QTest::addColumn<QStringList>("scope");
         QTest::addColumn<QString>("recipients");
-        QTest::newRow("same profile") << QStringList{"p", "moved", "serf"} << "db-1";
-        QTest::newRow("same address") << QStringList{"", "a", "consul"} << "db-1";
-        QTest::newRow("other profile") << QStringList{"q", "a", "consul"} << "";
-        QTest::newRow("other address") << QStringList{"", "b", "consul"} << "";
-        QTest::newRow("other product") << QStringList{"", "a", "serf"} << "";
-        QTest::newRow("no cluster") << QStringList{"", "", ""} << "";
+        QTest::newRow("same cluster") << QStringList{"p", "r", "a1 b2 c3"} << "db-1";
+        QTest::newRow("without a profile") << QStringList{"", "r", "a1 b2 c3"} << "db-1";
+        QTest::newRow("one node replaced") << QStringList{"p", "r", "a1 b2 d4"} << "db-1";
+        QTest::newRow("grown") << QStringList{"p", "r", "a1 b2 c3 d4 e5 f6 g7"} << "db-1";
+        QTest::newRow("other names") << QStringList{"p", "r", "x1 y2 z3"} << "";
+        QTest::newRow("other addresses") << QStringList{"p", "r", "a4 b5 c6"} << "";
+        QTest::newRow("one node moved there") << QStringList{"p", "r", "a1 y5 z6"} << "";
+        QTest::newRow("other profile") << QStringList{"q", "r", "a1 b2 c3"} << "";
+        QTest::newRow("other route") << QStringList{"p", "s", "a1 b2 c3"} << "";
+        QTest::newRow("no cluster") << QStringList{"p", "r", ""} << "";
     }
     void restoresRecipientsOnlyInTheirCluster() {
         QFETCH(QStringList, scope);
         QFETCH(QString, recipients);
         MessageComposer first;
-        first.setRecipientScope({"p", "a", "consul"});
+        first.setScopeLookup([] { return makeScope("p", "r", "a1 b2 c3"); });
         first.setMessage({.nodes = {"db-1"}, .payload = "flush all"});
         saveDraft(first, "flush");
 
         MessageComposer later;
         later.setNodes({"db-1", "db-2"});
-        later.setRecipientScope({scope[0], scope[1], scope[2]});
+        later.setScopeLookup([&scope] { return makeScope(scope[0], scope[1], scope[2]); });
         later.setMessage({.nodes = {"db-2"}, .payload = "draft"});
         const QSignalSpy sent(&later, &MessageComposer::sendRequested);
         const auto& field = *later.findChild<QLineEdit*>("recipientText");
@@ -128,6 +143,35 @@ private Q_SLOTS:
         editor.redo();
         QCOMPARE(field.accessibleDescription(), recipients);
         QVERIFY(sent.isEmpty());
+    }
+
+    void offersTheRecipientsOfAnUnknownCluster() {
+        store().save({"wipe", {.payload = "FLUSHALL"}, {{RecipientEntry::Kind::Node, "db-2"}}});
+        MessageComposer composer;
+        composer.setNodes({"db-1", "db-2"});
+        composer.setScopeLookup([] { return makeScope("", "", "a1"); });
+        const QSignalSpy sent(&composer, &MessageComposer::sendRequested);
+        auto& offer = *composer.findChild<QPushButton*>("useSavedRecipientsButton");
+        findItem(composer, "wipe")->trigger();
+        QVERIFY(!composer.validationError().isEmpty());
+        QVERIFY(composer.findChild<QLabel*>("composerNote")->text().contains("(db-2)"));
+        QVERIFY(offer.isVisibleTo(&composer));
+        offer.click();
+        QVERIFY(sent.isEmpty() && !offer.isVisibleTo(&composer));
+        composer.findChild<QPushButton*>("sendButton")->click();
+        QCOMPARE(sent.value(0).value(0).value<OutgoingMessage>().nodes, NodeNames{"db-2"});
+    }
+
+    void keepsAFileOfANewerVersion() {
+        store().save({"a", {.payload = "1"}});
+        QFile file(listFiles().first());
+        const QByteArray text = R"({"version": 3, "name": "a", "delivery": "tcp", "base64": ""})";
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(text);
+        file.close();
+        QCOMPARE(store().list().damagedFiles, QStringList{file.fileName()});
+        QVERIFY(store().save({"a", {.payload = "2"}}).contains("newer"));
+        QCOMPARE(file.size(), text.size());
     }
 
     void loadsAFileOfVersion070() {
