@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/comparison.h"
 #include "engine/base/format.h"
 #include "engine/diagnosis/state/app_state_tracker.h"
 #include "engine/diagnosis/status/formatting.h"
@@ -118,6 +119,20 @@ private:
         }
     }
 
+    static bool differOnlyInOrder(const std::vector<StateRow>& rows) {
+        std::set<std::uint32_t> digests;
+        for (const StateRow& row : rows) {
+            if (!row.payload) {
+                return false;
+            }
+            digests.insert(app_protocols::digestIgnoringOrder(*row.payload));
+            if (digests.size() > 1) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     void addGroupTable() {
         if (std::ranges::all_of(m_groups,
                                 [](const auto& entry) { return entry.second.version.size == 0; })) {
@@ -149,7 +164,12 @@ private:
             return a.nodes.size() == b.nodes.size() ? a.nodes < b.nodes
                                                     : a.nodes.size() > b.nodes.size();
         });
-        if (m_groups.size() > 1) {
+        if (m_groups.size() > 1 && differOnlyInOrder(table.rows)) {
+            table.summary = phrase(
+                "Application state: {0} versions on {1} nodes, which differ only in the order of "
+                "lists",
+                m_groups.size(), nodes);
+        } else if (m_groups.size() > 1) {
             table.summary =
                 phrase("Application state: {0} versions on {1} nodes", m_groups.size(), nodes);
         } else if (diagnosis::haveDifferentStateBytes(m_sources.views)) {

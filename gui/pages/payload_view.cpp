@@ -17,6 +17,7 @@
 
 #include "engine/app_protocols/payload/comparison.h"
 #include "engine/app_protocols/payload/payload.h"
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -59,9 +60,12 @@ std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByt
         return PayloadView::tr("The states have the same entries in another order or encoding.");
     }
     QStringList lines;
-    for (const std::vector<std::string>& entry : differences->entries) {
-        for (const std::string& line : entry) {
+    for (const auto& entry : differences->entries) {
+        for (const std::string& line : entry.lines) {
             lines << QString::fromStdString(line);
+        }
+        if (!entry.note.empty()) {
+            lines << translatePhrase(entry.note);
         }
         // Wrapped lines of adjacent entries would run together.
         lines << QString();

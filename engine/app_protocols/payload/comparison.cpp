@@ -4,10 +4,12 @@
 #include <charconv>
 #include <locale>
 #include <map>
+#include <set>
+#include <span>
 #include <sstream>
 #include <utility>
 
-#include "engine/app_protocols/payload/payload.h"
+#include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/wire/checksum.h"
 
 namespace swimscope::app_protocols {
@@ -25,10 +27,15 @@ struct MemberKey {
 /// A value of a payload's tree, with a hash that is the same for equal values.
 struct HashedValue {
     const json::Value* value = nullptr;
-    /// Empty outside of an object. Each value of a repeated protobuf field has the field's key.
+    /// Empty outside of an object. Each value of a protobuf field has the field's number.
     MemberKey key{};
-    bool isPair = false;
+    /// The guessed type of a protobuf field, such as ":double". It can differ between repetitions.
+    std::string_view fieldType{};
+    /// True for an entry of a protobuf map.
+    bool isMapEntry = false;
     std::uint64_t hash = 0;
+    /// Like `hash`, but independent of the order of any list.
+    std::uint64_t unorderedHash = 0;
     std::vector<HashedValue> children{};
 };
 using HashedEntries = std::vector<const HashedValue*>;
@@ -50,64 +57,134 @@ std::uint64_t hashValueText(std::string_view text) {
     return hash;
 }
 
-bool hasPairShape(const json::Value& value) {
-    return value.type == json::Type::Array && value.children.size() == 2 &&
-           value.children.front().type != json::Type::Array;
-}
-
 /// The other arrays of a protobuf message are the content of a single field.
 bool isRepeatedField(const json::Value& field) {
     return field.type == json::Type::Array && !field.key.ends_with(":delimited") &&
            !field.key.ends_with(":packed");
 }
 
-HashedValue hashTree(const json::Value& value, bool isProtobuf, bool isPair) {
-    HashedValue result{.value = &value, .key = {value.key, value.hasLiteralKey}, .isPair = isPair};
-    const bool isCall = value.type == json::Type::Call;
-    const bool isList = value.type == json::Type::Array && !isPair;
-    const bool hasProtobuf = isCall ? value.text == "protobuf" : isProtobuf;
-    result.children.reserve(value.children.size());
-    for (const json::Value& child : value.children) {
-        if (isProtobuf && value.type == json::Type::Object && isRepeatedField(child)) {
-            // The decoder groups only consecutive values of one type, which depends on their order.
-            for (const json::Value& element : child.children) {
-                result.children.push_back(hashTree(element, hasProtobuf, /*isPair=*/false));
-                result.children.back().key = {child.key};
-            }
-        } else {
-            result.children.push_back(hashTree(child, hasProtobuf, isList && hasPairShape(child)));
-        }
-    }
-
-    std::uint64_t content = value.type == json::Type::Number
-                                ? hashValueText(normalizeNumber(value.text))
-                                : hashValueText(value.text);
-    for (const HashedValue& child : result.children) {
-        if (isCall || isPair) {
-            content = combineHashes(content, child.hash);
-        } else {
-            const std::uint64_t key =
-                combineHashes(child.key.isLiteral, hashValueText(child.key.text));
-            content += combineHashes(key, child.hash);
-        }
-    }
-    result.hash = combineHashes(static_cast<std::uint64_t>(value.type), content);
-    return result;
+bool isContainerValue(const HashedValue& entry) {
+    return entry.value->type == json::Type::Object || entry.value->type == json::Type::Array;
 }
 
-/// The tree that is compared, which is the one that the inspector shows.
-DecodedPayload decodeForComparison(base::BytesView bytes) {
-    return decodePayloadTree(bytes);
+/// Returns true if the repetitions of a protobuf field have the form of a map. Some encoders omit a
+/// key or a value that is zero, which leaves an empty string if both are.
+bool isProtobufMap(std::span<HashedValue* const> entries) {
+    std::set<std::uint64_t> keys;
+    bool hasValue = false;
+    for (const HashedValue* entry : entries) {
+        const bool isEmpty = entry->value->type == json::Type::String && entry->value->text.empty();
+        if (entry->value->type != json::Type::Object && !isEmpty) {
+            return false;
+        }
+        std::span<const HashedValue> fields = entry->children;
+        std::uint64_t key = 0;
+        if (!fields.empty() && fields.front().key.text == "1" &&
+            !isContainerValue(fields.front())) {
+            key = fields.front().hash;
+            fields = fields.subspan(1);
+        }
+        if (!fields.empty() && fields.front().key.text == "2") {
+            hasValue = true;
+            fields = fields.subspan(1);
+        }
+        if (!fields.empty() || !keys.insert(key).second) {
+            return false;
+        }
+    }
+    return hasValue;
+}
+
+std::uint64_t hashMemberKey(MemberKey key) {
+    return combineHashes(key.isLiteral, hashValueText(key.text));
+}
+
+/// Returns the hash of an object's members, and marks those that are entries of a protobuf map.
+/// Only the order of members with the same key counts.
+std::uint64_t hashMembers(std::vector<HashedValue>& children, bool isProtobuf) {
+    std::vector<HashedValue*> members;
+    members.reserve(children.size());
+    for (HashedValue& child : children) {
+        members.push_back(&child);
+    }
+    std::ranges::stable_sort(members, {}, &HashedValue::key);
+    std::uint64_t sum = 0;
+    for (auto start = members.begin(); start != members.end();) {
+        const MemberKey key = (*start)->key;
+        const auto end = std::ranges::upper_bound(start, members.end(), key, {}, &HashedValue::key);
+        const std::span<HashedValue* const> values(start, end);
+        const bool isMap = isProtobuf && values.size() > 1 && isProtobufMap(values);
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            values[i]->isMapEntry = isMap;
+            sum += combineHashes(combineHashes(hashMemberKey(key), isMap ? 0 : i), values[i]->hash);
+        }
+        start = end;
+    }
+    return sum;
+}
+
+HashedValue hashTree(const json::Value& value, bool isProtobuf);
+
+/// Adds one child per repetition. The decoder groups only consecutive values of one guessed type.
+void addProtobufField(HashedValue& message, const json::Value& field) {
+    const std::string_view key = field.key;
+    const std::string_view number = key.substr(0, key.find(':'));
+    const std::span<const json::Value> values =
+        isRepeatedField(field) ? std::span(field.children) : std::span(&field, 1);
+    for (const json::Value& value : values) {
+        HashedValue& child = message.children.emplace_back(hashTree(value, /*isProtobuf=*/true));
+        child.key = {number};
+        child.fieldType = key.substr(number.size());
+        child.hash = combineHashes(hashValueText(child.fieldType), child.hash);
+        child.unorderedHash = combineHashes(hashValueText(child.fieldType), child.unorderedHash);
+    }
+}
+
+HashedValue hashTree(const json::Value& value, bool isProtobuf) {
+    HashedValue result{.value = &value, .key = {value.key, value.hasLiteralKey}};
+    const bool isCall = value.type == json::Type::Call;
+    const bool isObject = value.type == json::Type::Object;
+    result.children.reserve(value.children.size());
+    for (const json::Value& child : value.children) {
+        if (isProtobuf && isObject) {
+            addProtobufField(result, child);
+        } else {
+            result.children.push_back(
+                hashTree(child, isCall ? value.text == "protobuf" : isProtobuf));
+        }
+    }
+
+    const std::uint64_t own =
+        combineHashes(static_cast<std::uint64_t>(value.type),
+                      value.type == json::Type::Number ? hashValueText(normalizeNumber(value.text))
+                                                       : hashValueText(value.text));
+    std::uint64_t ordered = 0;
+    std::uint64_t unordered = 0;
+    for (const HashedValue& child : result.children) {
+        ordered = combineHashes(ordered, child.hash);
+        if (isCall) {
+            unordered = combineHashes(unordered, child.unorderedHash);
+        } else {
+            unordered += combineHashes(hashMemberKey(child.key), child.unorderedHash);
+        }
+    }
+    result.hash = combineHashes(own, isObject ? hashMembers(result.children, isProtobuf) : ordered);
+    result.unorderedHash = combineHashes(own, unordered);
+    return result;
 }
 
 /// The result refers to `payload`.
 HashedValue hashPayload(const DecodedPayload& payload) {
-    return hashTree(payload.value, payload.format == DecodedPayload::Format::Protobuf,
-                    /*isPair=*/false);
+    return hashTree(payload.value, payload.format == DecodedPayload::Format::Protobuf);
 }
 
-bool isContainerValue(const HashedValue& entry) {
-    return entry.value->type == json::Type::Object || entry.value->type == json::Type::Array;
+std::uint32_t digestPayload(base::BytesView bytes, std::uint64_t HashedValue::* hash) {
+    const DecodedPayload payload = decodeComparedTree(bytes);
+    if (!payload.isStructured()) {
+        return wire::crc32(bytes);
+    }
+    const std::uint64_t type = payload.typeByte ? 1u + *payload.typeByte : 0u;
+    return static_cast<std::uint32_t>(combineHashes(type, hashPayload(payload).*hash));
 }
 
 /// Quotes a key that would be ambiguous in a path, and puts one that is not a string in
@@ -134,7 +211,7 @@ const HashedValue* findEntryId(const HashedValue& entry, MemberKey key) {
     if (!isContainerValue(entry) || id == entry.children.end()) {
         return nullptr;
     }
-    return entry.isPair || !isContainerValue(*id) ? &*id : nullptr;
+    return isContainerValue(*id) ? nullptr : &*id;
 }
 
 /// The entries of a list by the hash of their ID.
@@ -189,6 +266,49 @@ std::optional<ListKey> chooseListKey(const HashedEntries& first, const HashedEnt
     return best;
 }
 
+/// Formats a short list whole, and a few entries of a long one from the index `start`.
+std::string formatListExcerpt(const HashedEntries& entries, std::size_t start) {
+    constexpr std::size_t kMaxExcerptEntries = 10;
+    const std::size_t begin = entries.size() <= kMaxExcerptEntries ? 0 : start;
+    const std::size_t end = std::min(entries.size(), begin + kMaxExcerptEntries);
+    std::string text = begin > 0 ? "[…," : "[";
+    for (std::size_t i = begin; i < end; ++i) {
+        text += (i > begin ? "," : "") + json::write(*entries[i]->value);
+    }
+    return text + (end < entries.size() ? ",…]" : "]");
+}
+
+/// Returns the guessed type of a protobuf field, or an empty string if its values have several.
+std::string findCommonFieldType(const HashedEntries& first, const HashedEntries& second) {
+    const std::string_view type = (first.empty() ? second : first).front()->fieldType;
+    const auto hasType = [type](const HashedValue* entry) { return entry->fieldType == type; };
+    const bool isCommon =
+        std::ranges::all_of(first, hasType) && std::ranges::all_of(second, hasType);
+    return std::string(isCommon ? type : "");
+}
+
+bool isOrderedList(const HashedEntries& entries) {
+    return entries.empty() || !entries.front()->isMapEntry;
+}
+
+/// Returns true for two lists of numbers, such as vector clocks, that have the same length and
+/// differ in more than their order.
+bool areComparableByPosition(const HashedEntries& first, const HashedEntries& second) {
+    const auto isNumber = [](const HashedValue* entry) {
+        return entry->value->type == json::Type::Number;
+    };
+    const auto sumHashes = [](const HashedEntries& entries) {
+        std::uint64_t sum = 0;
+        for (const HashedValue* entry : entries) {
+            sum += entry->hash;
+        }
+        return sum;
+    };
+    const bool areNumbers =
+        std::ranges::all_of(first, isNumber) && std::ranges::all_of(second, isNumber);
+    return areNumbers && first.size() == second.size() && sumHashes(first) != sumHashes(second);
+}
+
 class DifferenceLister {
 public:
     explicit DifferenceLister(std::size_t maxBytes) : m_maxBytes(maxBytes) {}
@@ -199,7 +319,7 @@ public:
                 return payload.typeByte ? std::to_string(*payload.typeByte) : "null";
             };
             m_result.entries.push_back(
-                {"- type(): " + format(first), "+ type(): " + format(second)});
+                {.lines = {"- type(): " + format(first), "+ type(): " + format(second)}});
         }
         compareValues(hashPayload(first), hashPayload(second));
         return std::move(m_result);
@@ -226,24 +346,50 @@ private:
         std::size_t count = 1;
     };
 
-    void addDifference(Side first, Side second) {
+    /// Returns null, and counts the difference as omitted, once the lines have reached their limit.
+    PayloadDifference* beginDifference() {
         if (m_bytes >= m_maxBytes) {
             ++m_result.omitted;
-            return;
+            return nullptr;
         }
-        std::vector<std::string>& lines = m_result.entries.emplace_back();
+        return &m_result.entries.emplace_back();
+    }
+
+    void addLine(PayloadDifference& difference, const char* sign, const std::string& value) {
+        std::string line = sign + m_path + (m_path.empty() ? "" : ": ") + value;
+        m_bytes += line.size();
+        difference.lines.push_back(std::move(line));
+    }
+
+    void addDifference(Side first, Side second) {
+        PayloadDifference* difference = beginDifference();
         for (const auto& [sign, side] : {std::pair{"- ", first}, std::pair{"+ ", second}}) {
-            if (side.entry == nullptr) {
+            if (difference == nullptr || side.entry == nullptr) {
                 continue;
             }
-            std::string line = sign + m_path + (m_path.empty() ? "" : ": ");
-            line += json::write(*side.entry->value);
-            if (first.count > 1 || second.count > 1) {
-                line += " ×" + std::to_string(side.count);
-            }
-            m_bytes += line.size();
-            lines.push_back(std::move(line));
+            const bool isRepeated = first.count > 1 || second.count > 1;
+            addLine(*difference, sign,
+                    json::write(*side.entry->value) +
+                        (isRepeated ? " ×" + std::to_string(side.count) : ""));
         }
+    }
+
+    /// Adds a difference unless two lists with the same entries have the same order.
+    void compareOrder(const HashedEntries& first, const HashedEntries& second,
+                      bool isOnlyDifference) {
+        const auto mismatch =
+            std::ranges::mismatch(first, second, {}, &HashedValue::hash, &HashedValue::hash).in1;
+        PayloadDifference* difference = mismatch == first.end() ? nullptr : beginDifference();
+        if (difference == nullptr) {
+            return;
+        }
+        const auto start = static_cast<std::size_t>(mismatch - first.begin());
+        addLine(*difference, "- ", formatListExcerpt(first, start));
+        addLine(*difference, "+ ", formatListExcerpt(second, start));
+        difference->note =
+            isOnlyDifference
+                ? base::phrase("These lists differ only in order.")
+                : base::phrase("The entries that both lists have are in another order.");
     }
 
     void compareValues(const HashedValue& first, const HashedValue& second) {
@@ -251,15 +397,15 @@ private:
             return;
         }
         const json::Type type = first.value->type;
-        const bool isSameKind = type == second.value->type && first.isPair == second.isPair &&
-                                first.value->text == second.value->text;
+        const bool isSameKind =
+            type == second.value->type && first.value->text == second.value->text;
         if (!isSameKind) {
             addDifference({&first}, {&second});
             return;
         }
         if (type == json::Type::Object) {
             compareObjects(first, second);
-        } else if (type == json::Type::Array && !first.isPair) {
+        } else if (type == json::Type::Array) {
             compareLists(listChildren(first), listChildren(second));
         } else if (differInLastContainer(first, second)) {
             compareValues(first.children.back(), second.children.back());
@@ -268,7 +414,7 @@ private:
         }
     }
 
-    /// Returns true if two calls or pairs differ only in their last value, and that has entries.
+    /// Returns true if two calls differ only in their last value, and that has entries.
     static bool differInLastContainer(const HashedValue& first, const HashedValue& second) {
         const std::vector<HashedValue>& a = first.children;
         const std::vector<HashedValue>& b = second.children;
@@ -297,7 +443,8 @@ private:
         }
         for (const auto& [key, values] : members) {
             const auto& [inFirst, inSecond] = values;
-            const PathStep step(m_path, (m_path.empty() ? "" : ".") + formatPathKey(key));
+            const PathStep step(m_path, (m_path.empty() ? "" : ".") + formatPathKey(key) +
+                                            findCommonFieldType(inFirst, inSecond));
             if (inFirst.size() > 1 || inSecond.size() > 1) {
                 compareLists(inFirst, inSecond);
             } else if (inFirst.empty()) {
@@ -311,19 +458,51 @@ private:
     }
 
     void compareLists(const HashedEntries& first, const HashedEntries& second) {
-        if (const std::optional<ListKey> key = chooseListKey(first, second)) {
-            compareByKey(*key);
+        if (areComparableByPosition(first, second)) {
+            compareByPosition(first, second);
+        } else if (const std::optional<ListKey> key = chooseListKey(first, second)) {
+            const bool haveSameEntries = compareByKey(*key);
+            compareOrderOfIds(first, second, *key, haveSameEntries);
         } else {
             compareByContent(first, second);
         }
     }
 
-    void compareByKey(const ListKey& key) {
+    void compareByPosition(const HashedEntries& first, const HashedEntries& second) {
+        for (std::size_t i = 0; i < first.size(); ++i) {
+            const PathStep step(m_path, '[' + std::to_string(i) + ']');
+            compareValues(*first[i], *second[i]);
+        }
+    }
+
+    void compareOrderOfIds(const HashedEntries& first, const HashedEntries& second,
+                           const ListKey& key, bool haveSameEntries) {
+        if (!isOrderedList(first) || !isOrderedList(second)) {
+            return;
+        }
+        const auto listCommonIds = [&key](const HashedEntries& entries, const EntriesById& other) {
+            HashedEntries ids;
+            for (const HashedValue* entry : entries) {
+                if (const HashedValue* id = findEntryId(*entry, key.name);
+                    other.contains(id->hash)) {
+                    ids.push_back(id);
+                }
+            }
+            return ids;
+        };
+        const PathStep step(m_path,
+                            key.name.text.empty() ? "[][0]" : "[]." + formatPathKey(key.name));
+        compareOrder(listCommonIds(first, key.second), listCommonIds(second, key.first),
+                     haveSameEntries);
+    }
+
+    /// Returns true if the lists have the same entries.
+    bool compareByKey(const ListKey& key) {
         // Sorted by the text of the ID, so that the result does not depend on the order of a list.
         std::map<std::string, std::pair<const HashedValue*, const HashedValue*>> entries;
         const auto formatId = [&key](const HashedValue& entry) {
             const std::string id = json::write(*findEntryId(entry, key.name)->value);
-            return key.name.text.empty() ? id : formatPathKey(key.name) + '=' + id;
+            return (key.name.text.empty() ? "0" : formatPathKey(key.name)) + '=' + id;
         };
         for (const auto& [id, entry] : key.first) {
             const auto other = key.second.find(id);
@@ -343,12 +522,11 @@ private:
             const auto [first, second] = sides;
             if (first == nullptr || second == nullptr) {
                 addDifference({first}, {second});
-            } else if (first->isPair && second->isPair) {
-                compareValues(first->children.back(), second->children.back());
             } else {
                 compareValues(*first, *second);
             }
         }
+        return entries.empty();
     }
 
     void compareByContent(const HashedEntries& first, const HashedEntries& second) {
@@ -363,14 +541,28 @@ private:
             count(counts[entry->hash].second, entry);
         }
         std::vector<std::pair<Side, Side>> differences;
-        for (const HashedEntries* list : {&first, &second}) {
-            for (const HashedValue* entry : *list) {
-                const auto sides = counts.extract(entry->hash);
-                if (sides && !isEquallyFrequent(sides.mapped().first, sides.mapped().second)) {
-                    differences.push_back(sides.mapped());
+        std::set<std::uint64_t> listed;
+        const auto listCommonEntries = [&](const HashedEntries& entries) {
+            HashedEntries common;
+            for (const HashedValue* entry : entries) {
+                const std::pair<Side, Side>& sides = counts.at(entry->hash);
+                if (isEquallyFrequent(sides.first, sides.second)) {
+                    common.push_back(entry);
+                } else if (listed.insert(entry->hash).second) {
+                    differences.push_back(sides);
                 }
             }
+            return common;
+        };
+        const HashedEntries commonInFirst = listCommonEntries(first);
+        const HashedEntries commonInSecond = listCommonEntries(second);
+        addListEntries(differences);
+        if (isOrderedList(first) && isOrderedList(second)) {
+            compareOrder(commonInFirst, commonInSecond, differences.empty());
         }
+    }
+
+    void addListEntries(const std::vector<std::pair<Side, Side>>& differences) {
         const PathStep step(m_path, "[]");
         // One entry in the place of another is most likely a change of that entry.
         if (differences.size() == 2 && isUnmatched(differences[0].first, differences[0].second) &&
@@ -419,18 +611,17 @@ std::string normalizeNumber(std::string_view literal) {
 }
 
 std::uint32_t digestByValue(base::BytesView bytes) {
-    const DecodedPayload payload = decodeForComparison(bytes);
-    if (!payload.isStructured()) {
-        return wire::crc32(bytes);
-    }
-    const std::uint64_t type = payload.typeByte ? 1u + *payload.typeByte : 0u;
-    return static_cast<std::uint32_t>(combineHashes(type, hashPayload(payload).hash));
+    return digestPayload(bytes, &HashedValue::hash);
+}
+
+std::uint32_t digestIgnoringOrder(base::BytesView bytes) {
+    return digestPayload(bytes, &HashedValue::unorderedHash);
 }
 
 std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::BytesView second,
                                                   std::size_t maxBytes) {
-    const DecodedPayload firstPayload = decodeForComparison(first);
-    const DecodedPayload secondPayload = decodeForComparison(second);
+    const DecodedPayload firstPayload = decodeComparedTree(first);
+    const DecodedPayload secondPayload = decodeComparedTree(second);
     if (!firstPayload.isStructured() || !secondPayload.isStructured()) {
         return std::nullopt;
     }

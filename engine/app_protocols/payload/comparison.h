@@ -8,15 +8,17 @@
 #include <vector>
 
 #include "engine/base/bytes.h"
+#include "engine/base/phrase.h"
 
 /// Compares payloads by value. All functions accept untrusted input and are thread-safe.
 ///
 /// Two structured payloads are equal if they have the same type byte and the same tree, including
 /// the content of nested fields. Any other payloads are compared as bytes.
 ///
-///  - The order of the entries of a map, a list or a repeated field does not count, because Go
-///    ranges over a map in random order. The number of equal entries does.
-///  - A [key, value] pair in a list keeps its order, so that the maps {1: 2} and {2: 1} differ.
+///  - The order of an array or a repeated field counts. That of a map does not, because Go ranges
+///    over a map in random order.
+///  - Protobuf sends a map as a repeated message with the key in field 1 and the value in field 2.
+///    A repeated field is a map if it has exactly that form, with unique keys.
 ///  - The encoding does not count: spacing, escapes, the width of an integer, or 1.0 for 1.
 namespace swimscope::app_protocols {
 
@@ -24,11 +26,20 @@ namespace swimscope::app_protocols {
 /// Digests from different versions of Swimscope are not comparable.
 std::uint32_t digestByValue(base::BytesView bytes);
 
+/// Like digestByValue(), but the order of an array does not count either.
+std::uint32_t digestIgnoringOrder(base::BytesView bytes);
+
+struct PayloadDifference {
+    /// One line per payload that has the entry. A line such as `- users[id="a"].ttl: 30` has "-"
+    /// for the first payload and "+" for the second. The line of a repeated entry ends with its
+    /// count, as in "×2".
+    std::vector<std::string> lines;
+    /// A sentence if the lines show the order of a list, and otherwise empty.
+    base::Phrase note{};
+};
+
 struct PayloadDifferences {
-    /// The lines of each entry that differs, one per payload that has it. A line such as
-    /// `- users[id="a"].ttl: 30` has "-" for the first payload and "+" for the second. The line of
-    /// a repeated entry ends with its count, as in "×2".
-    std::vector<std::vector<std::string>> entries;
+    std::vector<PayloadDifference> entries;
     /// Number of differences that are not in `entries`.
     std::size_t omitted = 0;
 };

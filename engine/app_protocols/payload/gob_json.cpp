@@ -12,6 +12,7 @@
 
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/payload/json_scalars.h"
+#include "engine/base/redactor.h"
 
 // The documentation of the package encoding/gob specifies the format. In summary:
 //
@@ -41,6 +42,9 @@ constexpr std::size_t kGobValueCost = 8;
 /// Selects whether the JSON has the fields that the sender omitted. Their zeros can exceed the
 /// decoding budget, because one byte can stand for a struct with many fields.
 enum class OmittedFields : std::uint8_t { AddZeros, Skip };
+
+/// The form of a map whose keys are not text.
+enum class GobMapForm : std::uint8_t { Pairs, LiteralKeys };
 
 /// The first eight are the predefined type IDs, from 1.
 enum class GobKind : std::uint8_t {
@@ -126,6 +130,14 @@ json::Value makeGobPair(json::Value first, json::Value second) {
     return pair;
 }
 
+/// The redactor cannot recognize a key once its bytes are escaped.
+void maskGobStrings(json::Value& value) {
+    if (value.type == json::Type::String) {
+        value.text = base::maskKnownKeys(value.text);
+    }
+    std::ranges::for_each(value.children, maskGobStrings);
+}
+
 /// Returns the value of an omitted field, which is null if the kind has no simple zero.
 json::Value makeGobZero(GobKind kind) {
     switch (kind) {
@@ -152,12 +164,13 @@ json::Value makeGobZero(GobKind kind) {
 class GobReader {
 public:
     GobReader(base::BytesView bytes, OmittedFields omittedFields,
-              PayloadForm form = PayloadForm::Outer)
+              PayloadForm form = PayloadForm::Outer, GobMapForm mapForm = GobMapForm::Pairs)
         : m_rest(bytes),
           m_messageEnd(bytes.size()),
           m_budget(findDecodingBudget(bytes.size())),
           m_omittedFields(omittedFields),
-          m_form(form) {}
+          m_form(form),
+          m_mapForm(mapForm) {}
 
     /// Returns the only value, or an array of all values.
     std::optional<json::Value> readStream() {
@@ -464,12 +477,18 @@ private:
             }
             pairs.add({}, makeGobPair(std::move(key), readValue(type.element, depth + 1)));
         }
-        if (!hasTextKeys) {
+        if (!hasTextKeys && m_mapForm == GobMapForm::Pairs) {
             return pairs;
         }
         json::Value object{json::Type::Object};
         for (json::Value& pair : pairs.children) {
-            object.add(pair.children[0].text, std::move(pair.children[1]));
+            json::Value& key = pair.children[0];
+            const bool isLiteral = key.type != json::Type::String;
+            if (isLiteral) {
+                maskGobStrings(key);
+            }
+            object.add(isLiteral ? json::write(key) : key.text, std::move(pair.children[1]));
+            object.children.back().hasLiteralKey = isLiteral;
         }
         return object;
     }
@@ -480,6 +499,7 @@ private:
     std::size_t m_budget;
     const OmittedFields m_omittedFields;
     const PayloadForm m_form;
+    const GobMapForm m_mapForm;
     bool m_hasFailed = false;
     GobSchema m_schema;
 };
@@ -797,15 +817,14 @@ private:
     std::vector<std::size_t> m_messageEnds;
 };
 
-}  // namespace
-
-std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
+std::optional<json::Value> readGobStream(base::BytesView bytes, PayloadForm form,
+                                         GobMapForm mapForm) {
     if (bytes.size() > kMaxDecodedBytes) {
         return std::nullopt;
     }
     // The second attempt is for a valid stream whose zeros exceed the budget.
     for (const OmittedFields omittedFields : {OmittedFields::AddZeros, OmittedFields::Skip}) {
-        GobReader reader(bytes, omittedFields, form);
+        GobReader reader(bytes, omittedFields, form, mapForm);
         std::optional<json::Value> value = reader.readStream();
         if (!value && !reader.isBudgetExhausted()) {
             break;
@@ -816,6 +835,16 @@ std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
         }
     }
     return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form) {
+    return readGobStream(bytes, form, GobMapForm::Pairs);
+}
+
+std::optional<json::Value> decodeGobForComparison(base::BytesView bytes, PayloadForm form) {
+    return readGobStream(bytes, form, GobMapForm::LiteralKeys);
 }
 
 bool isGobWithoutTypes(base::BytesView bytes) {

@@ -21,6 +21,10 @@ namespace swimscope::app_protocols {
 /// Returns nullopt unless `bytes` is a whole stream that defines its types. Also returns nullopt if
 /// the stream exceeds kMaxDecodedBytes, or if the result would exceed findDecodingBudget().
 std::optional<json::Value> decodeGob(base::BytesView bytes, PayloadForm form = PayloadForm::Outer);
+/// Like decodeGob(), but every map is an object, so that none can be taken for a slice of pairs. A
+/// key that is not text is a literal key, with any known gossip key masked. The result cannot be
+/// encoded.
+std::optional<json::Value> decodeGobForComparison(base::BytesView bytes, PayloadForm form);
 
 /// Returns true if `bytes` looks like one struct from a reused encoder, which has sent the type
 /// definitions in an earlier message.

@@ -7,6 +7,7 @@
 #include "engine/app_protocols/limits.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/payload/go_time.h"
+#include "engine/app_protocols/payload/gob_json.h"
 #include "engine/app_protocols/payload/json_document.h"
 #include "engine/base/redactor.h"
 
@@ -72,26 +73,25 @@ struct FieldContent {
     json::Value typed;
 };
 
-std::optional<FieldContent> decodeFieldContent(PayloadSource::Syntax syntax,
-                                               base::BytesView bytes) {
-    const PayloadCodec& codec = findPayloadCodec(syntax);
+std::optional<FieldContent> decodeFieldContent(const PayloadCodec& codec, base::BytesView bytes) {
     std::optional<json::Value> typed = codec.decode(bytes, PayloadForm::Typed);
-    if (!typed) {
+    if (!typed || !isContainer(*typed)) {
         return std::nullopt;
     }
     return FieldContent{&codec, *std::move(typed)};
 }
 
-std::optional<FieldContent> detectFieldContent(base::BytesView bytes, FieldEncoding encoding) {
-    if (auto content = decodeFieldContent(PayloadSource::Syntax::Json, bytes)) {
+std::optional<FieldContent> detectFieldContent(base::BytesView bytes, FieldEncoding encoding,
+                                               const PayloadCodec& gob) {
+    if (auto content = decodeFieldContent(findPayloadCodec(PayloadSource::Syntax::Json), bytes)) {
         return hasByteBeforeJson(bytes) ? std::nullopt : std::move(content);
     }
     if (bytes.size() < kMinGuessedFieldBytes || base::isPrintableUtf8(bytes) ||
         resemblesHash(bytes)) {
         return std::nullopt;
     }
-    for (const auto syntax : {PayloadSource::Syntax::Msgpack, PayloadSource::Syntax::Gob}) {
-        if (auto content = decodeFieldContent(syntax, bytes)) {
+    for (const PayloadCodec* codec : {&findPayloadCodec(PayloadSource::Syntax::Msgpack), &gob}) {
+        if (auto content = decodeFieldContent(*codec, bytes)) {
             return content;
         }
     }
@@ -99,7 +99,7 @@ std::optional<FieldContent> detectFieldContent(base::BytesView bytes, FieldEncod
     if (encoding == FieldEncoding::Base64) {
         return std::nullopt;
     }
-    return decodeFieldContent(PayloadSource::Syntax::Protobuf, bytes);
+    return decodeFieldContent(findPayloadCodec(PayloadSource::Syntax::Protobuf), bytes);
 }
 
 std::optional<base::Bytes> decodeBase64Field(std::string_view text) {
@@ -130,7 +130,8 @@ bool isBinaryField(const json::Value& value) {
 
 class FieldExpander {
 public:
-    explicit FieldExpander(std::size_t budget) : m_budget(budget) {}
+    /// `gob` decodes the fields that contain gob.
+    FieldExpander(std::size_t budget, const PayloadCodec& gob) : m_budget(budget), m_gob(gob) {}
 
     /// Returns true if the tree can be much longer than the typed form.
     bool hasGrown() const { return m_hasGrown; }
@@ -211,7 +212,7 @@ private:
         if (!canDescend(level)) {
             return std::nullopt;
         }
-        std::optional<FieldContent> content = detectFieldContent(bytes, encoding);
+        std::optional<FieldContent> content = detectFieldContent(bytes, encoding, m_gob);
         if (!content || containsKeys(bytes)) {
             return std::nullopt;
         }
@@ -223,8 +224,21 @@ private:
 
     /// Stops the decoding of further fields, which bounds the time.
     std::size_t m_budget;
+    const PayloadCodec& m_gob;
     bool m_hasGrown = false;
 };
+
+json::Value expandWithinBudget(const PayloadCodec& codec, json::Value typed, base::BytesView body,
+                               const PayloadCodec& gob) {
+    const std::size_t budget = findDecodingBudget(body.size());
+    FieldExpander expander(budget, gob);
+    expander.expand(codec, typed, /*level=*/0);
+    if (expander.hasGrown() && json::write(typed).size() > budget) {
+        typed = codec.decode(body, PayloadForm::Typed).value_or(json::Value());
+        FieldExpander(/*budget=*/0, gob).expand(codec, typed, /*level=*/0);
+    }
+    return typed;
+}
 
 /// One place of a sample. Both values are null values if the sample lacks the place.
 struct SamplePlace {
@@ -456,14 +470,25 @@ bool searchFieldsForKey(base::BytesView bytes, int level) {
 }  // namespace
 
 json::Value expandFields(const PayloadCodec& codec, json::Value typed, base::BytesView body) {
-    const std::size_t budget = findDecodingBudget(body.size());
-    FieldExpander expander(budget);
-    expander.expand(codec, typed, /*level=*/0);
-    if (expander.hasGrown() && json::write(typed).size() > budget) {
-        typed = codec.decode(body, PayloadForm::Typed).value_or(json::Value());
-        FieldExpander(/*budget=*/0).expand(codec, typed, /*level=*/0);
+    return expandWithinBudget(codec, std::move(typed), body,
+                              findPayloadCodec(PayloadSource::Syntax::Gob));
+}
+
+DecodedPayload decodeComparedTree(base::BytesView bytes) {
+    DecodedPayload decoded = decodePayload(bytes, PayloadForm::Typed);
+    if (!decoded.isStructured()) {
+        return decoded;
     }
-    return typed;
+    PayloadCodec gob = findPayloadCodec(PayloadSource::Syntax::Gob);
+    gob.decode = decodeGobForComparison;
+    const base::BytesView body = bytes.subspan(decoded.typeByte ? 1 : 0);
+    const bool isGob = decoded.format == gob.format;
+    if (isGob) {
+        decoded.value = gob.decode(body, PayloadForm::Typed).value_or(json::Value());
+    }
+    decoded.value = expandWithinBudget(isGob ? gob : *findPayloadCodec(decoded.format),
+                                       std::move(decoded.value), body, gob);
+    return decoded;
 }
 
 json::Value wrapInFormatCall(const PayloadCodec& codec, json::Value tree) {

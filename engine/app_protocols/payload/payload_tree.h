@@ -11,6 +11,9 @@ namespace swimscope::app_protocols {
 /// share one findDecodingBudget(). Known gossip keys in binary fields are masked.
 json::Value expandFields(const PayloadCodec& codec, json::Value typed, base::BytesView body);
 
+/// Like decodePayloadTree(), but decodes gob at every level with decodeGobForComparison().
+DecodedPayload decodeComparedTree(base::BytesView bytes);
+
 /// Returns the call that selects the format of `codec` for `tree`, or `tree` itself for JSON.
 json::Value wrapInFormatCall(const PayloadCodec& codec, json::Value tree);
 

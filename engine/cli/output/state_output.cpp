@@ -50,10 +50,13 @@ std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& bas
     }
     std::string text = "\nState of " + base::formatList(row.nodes).english() +
                        " (+), compared with " + base::formatList(base.nodes).english() + " (-):\n";
-    for (const std::vector<std::string>& entry : differences->entries) {
-        for (const std::string& line : entry) {
+    for (const auto& entry : differences->entries) {
+        for (const std::string& line : entry.lines) {
             text += "    " + base::truncateText(base::maskKnownKeys(line), kMaxPrintedStateBytes) +
                     "\n";
+        }
+        if (!entry.note.empty()) {
+            text += "      " + entry.note.english() + "\n";
         }
     }
     if (differences->omitted > 0) {

@@ -48,7 +48,7 @@ TEST(StateReport, GroupsJsonAndMsgpackByValue) {
                         makeStateView("c", "\x82\xa1y\x92\x02\x03\xa1x\x01"),
                         makeStateView("d", R"({"x":"1","y":[2,3]})"),
                         makeStateView("e", R"({"x":1,"y":[3,2]})"), makeStateView("f", "")}});
-    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b, c and e;d;f;");
+    EXPECT_EQ(joinColumn(report.tables.at(0), "nodes"), "a, b and c;d;e;f;");
     EXPECT_TRUE(
         std::holds_alternative<std::monostate>(report.tables.at(0).rows.at(0).cells.at(1).value));
     EXPECT_TRUE(describeState({{makeStateView("a", "")}}).tables.empty());
@@ -143,6 +143,18 @@ TEST(StateReport, AnotherOrderIsNeitherAVersionNorAChange) {
     const StateReport report = describeState({status.applicationViews(), {}, status.stateVersions});
     EXPECT_EQ(report.tables.at(0).summary.english(), expected);
     EXPECT_TRUE(std::holds_alternative<std::monostate>(report.tables[0].rows.at(0).cells[2].value));
+}
+
+TEST(StateReport, CountsListsInAnotherOrderAsVersions) {
+    const auto summarize = [](const std::string& third) {
+        return describeState({{makeStateView("a", "[7,0,0]"), makeStateView("b", "[0,0,7]"),
+                               makeStateView("c", third)}})
+            .tables.at(0)
+            .summary.english();
+    };
+    EXPECT_EQ(summarize("[7, 0, 0]"),
+              "Application state: 2 versions on 3 nodes, which differ only in the order of lists");
+    EXPECT_EQ(summarize("[7,0,1]"), "Application state: 3 versions on 3 nodes");
 }
 
 TEST(StateReport, NotesThatLargeStatesAreComparedAsBytes) {

@@ -58,7 +58,9 @@ private Q_SLOTS:
         page.findChild<QComboBox*>()->setCurrentText("Compare with a");
         QCOMPARE(content(page), "- v: 2\n+ v: 3");
         poll({makeView("a", R"({"k":[1,2],"v":2})"), makeView("b", R"({"w":3,"k":[2,1]})")});
-        QTRY_COMPARE(content(page), "- v: 2\n\n+ w: 3");
+        QTRY_COMPARE(
+            content(page),
+            "- k: [1,2]\n+ k: [2,1]\nThese lists differ only in order.\n\n- v: 2\n\n+ w: 3");
         poll({makeView("a", "one"), makeView("b", "two")});
         QTRY_COMPARE(content(page), "- one\n+ two");
         m_findings.clear();
