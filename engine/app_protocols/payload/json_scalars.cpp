@@ -67,6 +67,15 @@ std::optional<base::Bytes> readHexValue(const json::Value& value) {
     return bytes;
 }
 
+void appendUtf8(std::string& out, std::uint32_t code) {
+    constexpr std::uint32_t kLeadingBits[] = {0x00, 0xc0, 0xe0, 0xf0};
+    const int continuations = int{code >= 0x80} + int{code >= 0x800} + int{code >= 0x10000};
+    out += static_cast<char>(kLeadingBits[continuations] | code >> (6 * continuations));
+    for (int shift = 6 * (continuations - 1); shift >= 0; shift -= 6) {
+        out += static_cast<char>(0x80 | (code >> shift & 0x3f));
+    }
+}
+
 base::Error makeValueError(std::string_view field, const base::Phrase& expected) {
     return {base::phrase("Invalid value of \"{0}\": expected {1}",
                          base::printable(field.substr(0, kMaxDisplayedText)), expected)};

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "engine/base/bytes.h"
 #include "engine/base/result.h"
@@ -19,6 +20,9 @@ json::Value makeFloatValue(float number);
 std::optional<double> readFloatValue(const json::Value& value);
 std::optional<std::uint64_t> readUnsignedValue(const json::Value& value);
 std::optional<base::Bytes> readHexValue(const json::Value& value);
+
+/// `code` must be a Unicode scalar value.
+void appendUtf8(std::string& out, std::uint32_t code);
 
 /// Returns the error for a value of the field `field` that is not `expected`.
 base::Error makeValueError(std::string_view field, const base::Phrase& expected);

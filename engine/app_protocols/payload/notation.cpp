@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/json_scalars.h"
 
 namespace swimscope::app_protocols {
 
@@ -279,12 +280,7 @@ private:
             m_offset += 6;
         }
         m_offset += 6;
-        constexpr std::uint32_t kLeadingBits[] = {0x00, 0xc0, 0xe0, 0xf0};
-        const int continuations = int{code >= 0x80} + int{code >= 0x800} + int{code >= 0x10000};
-        out += static_cast<char>(kLeadingBits[continuations] | code >> (6 * continuations));
-        for (int shift = 6 * (continuations - 1); shift >= 0; shift -= 6) {
-            out += static_cast<char>(0x80 | (code >> shift & 0x3f));
-        }
+        appendUtf8(out, code);
         return true;
     }
 

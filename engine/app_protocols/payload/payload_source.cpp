@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/call_spelling.h"
 #include "engine/app_protocols/payload/payload_tree.h"
 #include "engine/app_protocols/payload/protobuf_json.h"
 
@@ -106,12 +107,36 @@ const PayloadCodec* findLabeledCodec(std::string_view label) {
     return findPayloadCodec(name);
 }
 
+bool startsWithMisspelledCall(std::string_view text) {
+    const std::optional<TypedCall> call = findTypedCall(text);
+    return call && call->isMisspelled();
+}
+
+/// Returns the offset in `text` of the first misspelled call that the parser has accepted.
+std::optional<std::size_t> findMisspelledCall(std::string_view text, const json::Value& value,
+                                              const ValueSpan& span) {
+    if (value.type == json::Type::Call && startsWithMisspelledCall(text.substr(span.begin))) {
+        return span.begin;
+    }
+    for (std::size_t i = 0; i < std::min(value.children.size(), span.children.size()); ++i) {
+        if (const auto offset = findMisspelledCall(text, value.children[i], span.children[i])) {
+            return offset;
+        }
+    }
+    return std::nullopt;
+}
+
 /// Parses a tree, and separates it from what names its format and type byte: the calls around it,
 /// and the label of a preview. It cannot be copied, because it points into its own members.
 class PayloadText {
 public:
     explicit PayloadText(std::string_view text) : m_text(text), m_parsed(parseNotation(text)) {
         if (m_parsed.value) {
+            m_misspelledOffset = findMisspelledCall(text, *m_parsed.value, m_parsed.span);
+        } else if (startsWithMisspelledCall(text.substr(m_parsed.offset))) {
+            m_misspelledOffset = m_parsed.offset;
+        }
+        if (m_parsed.value && !m_misspelledOffset) {
             m_tree = &*m_parsed.value;
             unwrapCalls();
             readLabel();
@@ -127,6 +152,9 @@ public:
     const PayloadCodec* codec() const { return m_codec; }
     std::optional<std::uint8_t> typeByte() const { return m_typeByte; }
     bool hasLiteralKeys() const { return m_parsed.hasLiteralKeys; }
+    bool hasMisspelledCall() const { return m_misspelledOffset.has_value(); }
+    /// Returns the known call with which the text starts, in any spelling.
+    std::optional<TypedCall> findFirstCall() const { return findTypedCall(m_text); }
     bool isBare() const { return m_codec == nullptr && !m_typeByte; }
 
     /// Returns the text of the tree. Bare text includes the surrounding whitespace.
@@ -152,6 +180,9 @@ public:
     }
 
     EncodedPayload describeSyntaxError() const {
+        if (m_misspelledOffset) {
+            return describeMisspelledCall();
+        }
         const std::size_t offset = m_parsed.offset;
         const base::Phrase position = describeTextPosition(m_text, offset);
         if (m_parsed.exceedsLimits) {
@@ -169,6 +200,14 @@ public:
     }
 
 private:
+    EncodedPayload describeMisspelledCall() const {
+        const TypedCall call = *findTypedCall(m_text.substr(*m_misspelledOffset));
+        return {.error = base::phrase(
+                    "Invalid spelling at {0}: expected \"{1}(\" in ASCII, without spaces",
+                    describeTextPosition(m_text, *m_misspelledOffset), call.name),
+                .errorOffset = m_misspelledOffset};
+    }
+
     /// Returns the offset of the ellipsis that cuts off text that is valid up to its last word.
     std::optional<std::size_t> findCut() const {
         if (m_tree != nullptr) {
@@ -242,6 +281,7 @@ private:
     const ValueSpan* m_span = &m_parsed.span;
     const PayloadCodec* m_codec = nullptr;
     std::optional<std::uint8_t> m_typeByte;
+    std::optional<std::size_t> m_misspelledOffset;
 };
 
 /// Returns the offset of `wanted`, which is a part of `value`, or of its key.
@@ -338,8 +378,43 @@ void addFieldReadings(base::BytesView bytes, const PayloadSource& source, std::s
     }
 }
 
+/// Returns true if `text` would not be sent literally if it were UTF-8.
+bool isWideNotation(std::string_view text) {
+    const std::optional<std::string> narrow = narrowWideText(text);
+    if (!narrow) {
+        return false;
+    }
+    const PayloadText parsed(*narrow);
+    if (parsed.codec() != nullptr || parsed.hasMisspelledCall()) {
+        return true;
+    }
+    return parsed.findFirstCall() || parsed.resemblesNotation();
+}
+
+/// Returns an empty phrase unless the text has a known call in a form that cannot be sent.
+base::Phrase describeMistypedCall(const PayloadText& parsed, std::string_view text) {
+    if (parsed.hasMisspelledCall()) {
+        return parsed.describeSyntaxError().error;
+    }
+    if (const std::optional<TypedCall> call = parsed.findFirstCall(); call && call->isField) {
+        return base::phrase(
+            "Invalid payload: {0}(…) is only a field. Put it inside a format such as json([…]), or "
+            "write the bytes as text(\"…\") or hex(\"…\")",
+            call->name);
+    }
+    if (isWideNotation(text)) {
+        return base::phrase(
+            "Invalid encoding: expected the notation in UTF-8, not UTF-16 or UTF-32");
+    }
+    return {};
+}
+
 /// Returns the source of text that names no format, and for which none is selected.
 base::Result<PayloadSource> readUnnamedText(const PayloadText& parsed, PayloadSource literal) {
+    if (const base::Phrase mistake = describeMistypedCall(parsed, literal.text); !mistake.empty()) {
+        return base::Error{
+            base::phrase("{0}. To send the input unchanged, select the text format", mistake)};
+    }
     if (parsed.resemblesNotation()) {
         if (parsed.tree() == nullptr) {
             return base::Error{parsed.describeSyntaxError().error};

@@ -191,8 +191,9 @@ TEST(Console, SendsAPayloadAsItIsShown) {
     EXPECT_EQ(encode(R"(--format msgpack type(1,{7:bytes("a")}))"), "018107c40161");
     EXPECT_EQ(encode(R"(--sample 92ce0000010001 [256,2])"), "92ce0000010002");
     EXPECT_EQ(encode(R"(--format text hex("00"))"), base::toHex(base::asBytes(R"(hex("00"))")));
-    for (const std::string refused : {R"({7:bytes("a")})", R"({"a":"b… · msgpack)",
-                                      "key=****************", R"(gob({"A":1}))"}) {
+    for (const std::string refused :
+         {R"({7:bytes("a")})", R"({"a":"b… · msgpack)", "key=****************", R"(gob({"A":1}))",
+          "JSON([1])", R"x("msgpack ([1])")x", R"(base64("a"))"}) {
         EXPECT_FALSE(parseConsoleLine("broadcast " + refused)) << refused;
     }
 }
