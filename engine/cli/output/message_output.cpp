@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/app_protocols/limits.h"
+#include "engine/app_protocols/payload/payload.h"
 #include "engine/app_protocols/payload/payload_source.h"
 #include "engine/base/format.h"
 #include "engine/base/redactor.h"
@@ -98,12 +99,18 @@ std::string formatMessageContent(const events::MessageRecord& message, bool isCo
         return printable(events::previewMessage(message, limit).english());
     }
     // A preview would normalize the whitespace.
+    const std::string_view literal = base::asText(payload);
     std::string content = app_protocols::toSelfContainedText(payload);
-    if (printable(content) != content) {
-        content = json::write(json::makeCall("text", json::makeString(base::asText(payload))));
+    const bool isJson = app_protocols::decodePayload(payload).isStructured();
+    // Printed text must survive a paste into a shell or the console. Both remove one pair of
+    // quotes, unless the text has further quotes or backslashes.
+    const bool isAmbiguous =
+        isJson ? literal.ends_with(' ') : literal.find_first_of("\"\\") != literal.npos;
+    if (printable(content) != content || (content == literal && isAmbiguous)) {
+        content = json::write(json::makeCall("text", json::makeString(literal)));
     }
     std::string text = printable(base::truncateText(content, limit));
-    if (content == base::asText(payload)) {
+    if (content == literal && !isJson) {
         text = "\"" + text + "\"";
     }
     return message.header->name.empty() ? text : printable(message.header->name) + ": " + text;

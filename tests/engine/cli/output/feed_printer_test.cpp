@@ -196,6 +196,18 @@ TEST_F(FeedPrinterTest, TextWithALineBreakIsPrintedInTheNotation) {
     EXPECT_THAT(print(), HasSubstr(R"(text("a \\x41 \"b\"\n"))"));
 }
 
+TEST_F(FeedPrinterTest, APrintedPayloadHasQuotesOnlyIfAPasteRemovesThem) {
+    const std::pair<std::string, std::string> payloads[] = {
+        {R"({"a": 1})", R"({"a": 1})"},           {"[1,2]", "[1,2]"},
+        {"[1,2] ", R"(text("[1,2] "))"},          {"SET(a,1)", R"x("SET(a,1)")x"},
+        {R"(say "hi")", R"(text("say \"hi\""))"}, {"JSON([1])", R"x(text("JSON([1])"))x"}};
+    std::uint64_t id = 0;
+    for (const auto& [payload, printed] : payloads) {
+        addMessage({.id = ++id, .payload = base::toBytes(payload)});
+        EXPECT_THAT(print(), HasSubstr("ID " + std::to_string(id) + "): " + printed + "\n"));
+    }
+}
+
 TEST_F(FeedPrinterTest, AnUpdateWithoutAResultPrintsNoLine) {
     addMessage({.id = 42,
                 .isUpdate = true,
