@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -262,7 +263,28 @@ private:
     Translations* m_explanation = nullptr;
 };
 
+bool hasStatement(std::string_view text) {
+    for (const auto line : std::views::split(text, '\n')) {
+        const std::string_view content(line);
+        const std::size_t start = content.find_first_not_of(" \t\r");
+        if (start != content.npos && content[start] != '#') {
+            return true;
+        }
+    }
+    return false;
+}
+
 }  // namespace
+
+std::string convertLoneCarriageReturns(std::string_view text) {
+    std::string converted(text);
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] == '\r' && !text.substr(i).starts_with("\r\n")) {
+            converted[i] = '\n';
+        }
+    }
+    return converted;
+}
 
 std::string_view skipByteOrderMark(std::string_view text) {
     constexpr std::string_view kMark = "\xef\xbb\xbf";
@@ -270,7 +292,16 @@ std::string_view skipByteOrderMark(std::string_view text) {
 }
 
 base::Result<Lesson> readLesson(std::string_view text, const sim::ScriptOverrides& overrides) {
-    text = skipByteOrderMark(text);
+    const std::string lines = convertLoneCarriageReturns(skipByteOrderMark(text));
+    if (!hasStatement(lines)) {
+        return base::Error{sim::addLinePrefix(
+            1, base::phrase("the script is empty: expected a statement such as \"nodes 5\""))};
+    }
+    return readRecordedLesson(lines, overrides);
+}
+
+base::Result<Lesson> readRecordedLesson(std::string_view text,
+                                        const sim::ScriptOverrides& overrides) {
     Lesson lesson;
     LessonParser parser(lesson);
     auto script = sim::readScript(text, overrides, std::bind_front(&LessonParser::read, &parser));

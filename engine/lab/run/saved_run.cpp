@@ -124,7 +124,7 @@ private:
             return makeError(base::phrase("missing \"hash\" line before the script"));
         }
         // Pad with empty lines so that error line numbers count from the top of the file.
-        auto lesson = readLesson(std::string(m_line, '\n').append(m_rest), m_overrides);
+        auto lesson = readRecordedLesson(std::string(m_line, '\n').append(m_rest), m_overrides);
         if (!lesson) {
             return lesson.failure();
         }
@@ -175,7 +175,11 @@ bool isSavedRun(std::string_view text) {
 }
 
 base::Result<SavedRun> readRun(std::string_view text) {
-    return RunReader(skipByteOrderMark(text)).read();
+    text = skipByteOrderMark(text);
+    // Swimscope writes line feeds, so only an editor can have replaced all of them.
+    const std::string lines =
+        text.contains('\n') ? std::string(text) : convertLoneCarriageReturns(text);
+    return RunReader(lines).read();
 }
 
 }  // namespace swimscope::lab

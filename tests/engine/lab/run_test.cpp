@@ -147,6 +147,48 @@ TEST(LabRun, SavedRunErrorsIncludeLineNumber) {
     EXPECT_EQ(read(header + "nodes 101\n"), "line 4: the lab supports at most 100 nodes");
 }
 
+TEST(LabRun, ALessonAndItsRunHaveTheSameMeaningWithAnyLineEnds) {
+    const auto withLineEnds = [](std::string_view text, std::string_view end) {
+        std::string converted;
+        for (const char letter : text) {
+            converted += letter == '\n' ? end : std::string_view(&letter, 1);
+        }
+        return converted;
+    };
+    for (const char* end : {"\n", "\r\n", "\r"}) {
+        const Lesson lesson =
+            mustReadLesson(withLineEnds("# Notes\ntitle A b\nnodes 3\nrun 0s\n", end));
+        EXPECT_EQ(lesson.script.cluster.nodes, 3u);
+        EXPECT_EQ(lesson.title.at(""), "A b");
+        EXPECT_TRUE(
+            readLesson(withLineEnds("#\n\nnodes x", end)).error().text().starts_with("line 3: "));
+        const std::string text = writeRun(lab::Run(lesson, Protocol::Swim));
+        for (const std::string& file : {text, withLineEnds(text, end)}) {
+            const auto saved = readRun(file);
+            ASSERT_TRUE(saved) << saved.error();
+            EXPECT_EQ(saved->lesson.script.cluster.nodes, 3u);
+        }
+    }
+}
+
+TEST(LabRun, RefusesAScriptWithoutAStatement) {
+    for (const char* text : {"", "\xef\xbb\xbf", " \r\n\t\n", "# nodes 5\n"}) {
+        const auto lesson = readLesson(text);
+        ASSERT_FALSE(lesson) << text;
+        EXPECT_TRUE(lesson.error().text().starts_with("line 1: the script is empty"));
+    }
+}
+
+TEST(LabRun, ASavedRunKeepsTheClusterWithWhichItWasRecorded) {
+    // Version 0.8.0 ran both scripts with its default nodes.
+    for (const char* script : {"", "# Notes\rnodes 3\r"}) {
+        const auto saved = readRun(
+            std::string("swimscope run 2\nend 0s\nhash 0000000000000000\nscript\n") + script);
+        ASSERT_TRUE(saved) << saved.error();
+        EXPECT_EQ(saved->lesson.script.cluster.nodes, 50u);
+    }
+}
+
 TEST(LabRun, ActionReplacesTheFutureUnlessItFails) {
     const Lesson lesson = mustReadLesson(kSmallLab, {kMaxNodes, {}});
     lab::Run run(lesson, Protocol::Swim, {{atSecond(5), sim::Kill{3}}});
