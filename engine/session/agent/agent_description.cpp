@@ -1,8 +1,11 @@
 #include "engine/session/agent/agent_description.h"
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
+#include <iterator>
 #include <map>
+#include <set>
 #include <string_view>
 
 #include "engine/base/key_parser.h"
@@ -43,36 +46,25 @@ class AgentConfigReader {
 public:
     explicit AgentConfigReader(const AgentHost& host) : m_host(host) {}
 
-    base::Status merge(const std::string& text) {
+    base::Status add(const std::string& text) {
         auto parsed = parseConfigFile(text);
         if (!parsed) {
             return parsed.failure();
         }
-        m_syntax = parsed->syntax;
-        Values file;
-        for (base::ConfigEntry& entry : parsed->entries) {
-            file[entry.path].push_back(std::move(entry.value));
-        }
-        for (const auto& [name, values] : file) {
-            // A later file extends a join list, except in Nomad's server_join block.
-            const bool isExtended =
-                name.ends_with("_join") && name.find("server_join.") == name.npos;
-            std::vector<std::string>& merged = m_values[name];
-            if (!isExtended) {
-                merged.clear();
-            }
-            merged.insert(merged.end(), values.begin(), values.end());
-        }
-        // The root and words without an assignment have no name.
-        m_values.erase("");
+        m_files.push_back(*std::move(parsed));
         return {};
     }
 
     base::Result<AgentDescription> read() {
-        if (const auto reason = explainWrapper()) {
+        const Names spelledNames = listNames();
+        if (const auto reason = explainWrapper(spelledNames)) {
             return base::Error{*reason};
         }
-        const std::vector<AgentSchema> schemas = findSchemas();
+        const bool isYaml = isForYamlProduct(spelledNames);
+        if (!isYaml) {
+            convertNamesToLowercase();
+        }
+        const std::vector<AgentSchema> schemas = findSchemas(isYaml);
         if (schemas.empty()) {
             return base::Error{
                 base::phrase("Invalid agent configuration: expected the settings of one Consul, "
@@ -80,6 +72,9 @@ public:
         }
         // If several products remain, the configuration has only the settings that they share.
         const AgentSchema& schema = schemas.front();
+        for (const ConfigFile& file : m_files) {
+            merge(file, schema);
+        }
         m_result.app = schema.app;
         m_result.agent.name = findLiteral(schema.name).value_or("");
         m_result.agent.suppliesKeys = !schema.key.empty();
@@ -109,11 +104,62 @@ public:
 private:
     using Values = std::map<std::string, std::vector<std::string>>;
     using Location = diagnosis::ConfiguredAgent::Location;
+    using Names = std::set<std::string>;
+
+    Names listNames() const {
+        Names names;
+        for (const ConfigFile& file : m_files) {
+            for (const base::ConfigEntry& entry : file.entries) {
+                names.insert(entry.path);
+            }
+        }
+        return names;
+    }
+
+    void convertNamesToLowercase() {
+        for (ConfigFile& file : m_files) {
+            for (base::ConfigEntry& entry : file.entries) {
+                std::ranges::transform(entry.path, entry.path.begin(), [](unsigned char letter) {
+                    return static_cast<char>(std::tolower(letter));
+                });
+            }
+        }
+    }
+
+    void merge(const ConfigFile& file, const AgentSchema& schema) {
+        Values settings;
+        for (const base::ConfigEntry& entry : file.entries) {
+            settings[entry.path].push_back(entry.value);
+        }
+        // The root and words without an assignment have no name.
+        settings.erase("");
+        for (auto& [name, values] : settings) {
+            if (std::ranges::count(schema.extendedLists, name) > 0) {
+                std::ranges::move(values, std::back_inserter(m_values[name]));
+            } else if (!schema.ignoresZeroValues || !hasOnlyZeroValues(schema, name, values)) {
+                m_values[name] = std::move(values);
+            }
+        }
+    }
+
+    static bool hasOnlyZeroValues(const AgentSchema& schema, const std::string& name,
+                                  const std::vector<std::string>& values) {
+        const bool isBlock = name.ends_with('.');
+        if (isBlock) {
+            return false;
+        }
+        // The entries lack their quotes, and a node can have the name "0".
+        const bool isText = name == schema.name;
+        return std::ranges::all_of(values, [isText](const std::string& value) {
+            const bool isZeroLiteral = value == "0" || value == "false";
+            return value.empty() || (isZeroLiteral && !isText);
+        });
+    }
 
     /// Returns the reason if the file deploys an agent instead of configuring it. Such a file
     /// shares names with the products, such as "ingester" and "server".
-    std::optional<base::Phrase> explainWrapper() const {
-        if (m_values.contains("apiVersion")) {
+    static std::optional<base::Phrase> explainWrapper(const Names& names) {
+        if (names.contains("apiVersion")) {
             return base::phrase(
                 "Invalid agent configuration: the file is a Kubernetes manifest. Save the agent's "
                 "own file from the data of its ConfigMap or Secret, and use that file.");
@@ -121,7 +167,7 @@ private:
         for (const char* name : {"deploymentMode", "fullnameOverride", "nameOverride", "image.",
                                  "serviceAccount.", "loki.", "mimir.", "tempo.",
                                  "ingester.replicas", "distributor.replicas", "server.replicas"}) {
-            if (m_values.contains(name)) {
+            if (names.contains(name)) {
                 return base::phrase(
                     "Invalid agent configuration: the file contains the values of a Helm chart. "
                     "Use the file that the chart generates, which is in a ConfigMap or a Secret.");
@@ -131,25 +177,25 @@ private:
     }
 
     /// Returns true if the settings can belong only to the products that use YAML.
-    bool isForYamlProduct() const {
-        if (m_syntax != ConfigSyntax::Json) {
-            return m_syntax == ConfigSyntax::Yaml;
+    bool isForYamlProduct(const Names& names) const {
+        const ConfigSyntax syntax = m_files.empty() ? ConfigSyntax::Hcl : m_files.back().syntax;
+        if (syntax != ConfigSyntax::Json) {
+            return syntax == ConfigSyntax::Yaml;
         }
         const AgentSchema& schema = *std::ranges::find_if(listAgentSchemas(), &AgentSchema::isYaml);
         return std::ranges::any_of(
-            m_values, [&schema](const auto& value) { return schema.hasSetting(value.first); });
+            names, [&schema](const std::string& name) { return schema.hasSetting(name); });
     }
 
     /// Returns the schemas that have every known setting, or none if no setting is known.
-    std::vector<AgentSchema> findSchemas() const {
+    std::vector<AgentSchema> findSchemas(bool isYaml) const {
         std::vector<AgentSchema> all(listAgentSchemas().begin(), listAgentSchemas().end());
-        const bool isYaml = isForYamlProduct();
         std::erase_if(all, [isYaml](const AgentSchema& each) { return each.isYaml != isYaml; });
         std::vector<AgentSchema> schemas = all;
         bool hasKnownSetting = false;
-        for (const auto& value : m_values) {
-            const auto lacksSetting = [&value](const AgentSchema& schema) {
-                return !schema.hasSetting(value.first);
+        for (const std::string& name : listNames()) {
+            const auto lacksSetting = [&name](const AgentSchema& schema) {
+                return !schema.hasSetting(name);
             };
             if (!std::ranges::all_of(all, lacksSetting)) {
                 hasKnownSetting = true;
@@ -427,8 +473,9 @@ private:
     }
 
     const AgentHost& m_host;
+    std::vector<ConfigFile> m_files;
+    /// The settings of all files, as the agent merges them.
     Values m_values;
-    ConfigSyntax m_syntax = ConfigSyntax::Hcl;
     AgentDescription m_result;
 };
 
@@ -539,7 +586,7 @@ base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& 
                                                 const AgentHost& host) {
     AgentConfigReader reader(host);
     for (const std::string& text : files) {
-        if (const base::Status status = reader.merge(text); !status) {
+        if (const base::Status status = reader.add(text); !status) {
             return status.failure();
         }
     }
@@ -563,7 +610,7 @@ base::Result<AgentDescription> readAgentConfig(const std::string& path, const Ag
             return base::Error{
                 base::phrase("{0} is larger than {1} bytes", path, kMaxAgentConfigBytes)};
         }
-        if (const base::Status status = reader.merge(*text); !status) {
+        if (const base::Status status = reader.add(*text); !status) {
             return base::Error{base::phrase("Cannot read {0}: {1}", file, status.error().phrase())};
         }
     }

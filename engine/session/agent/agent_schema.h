@@ -15,8 +15,12 @@ struct AgentSchema {
     using Names = std::vector<std::string>;
 
     base::Phrase product{};
-    /// The products that use YAML, which includes JSON, share one schema.
+    /// The products that use YAML, which includes JSON, share one schema. The others ignore the
+    /// letter case of names, as mapstructure and HCL do.
     bool isYaml = false;
+    /// True if "", 0 and false count as absent, so that they override no earlier file. See
+    /// Config.Merge() of Nomad and MergeConfig() of Serf. Consul's Merge() takes any later value.
+    bool ignoresZeroValues = false;
     /// See AgentDescription::app.
     std::string app{};
     std::string name{};
@@ -27,6 +31,8 @@ struct AgentSchema {
     Names advertises{};
     /// All of these lists apply.
     Names joins{};
+    /// The lists that a later file extends. It replaces any other setting.
+    Names extendedLists{};
     std::string key{};
     /// The path of the keyring file, to which `keyringSuffix` is appended.
     std::string keyring{};

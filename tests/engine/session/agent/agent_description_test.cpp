@@ -96,6 +96,54 @@ TEST_F(DescribedAgent, PrefersItsKeyringToTheConfiguredKey) {
     EXPECT_FALSE(hasPrinted("Cannot read")) << printed;
 }
 
+TEST_F(DescribedAgent, IgnoresTheCaseOfNamesUnlessItUsesYaml) {
+    const std::string key = R"("MDEyMzQ1Njc4OWFiY2RlZg==")";
+    const std::pair<std::string, std::string> configs[] = {
+        {R"(Server = true Retry_Join = ["Db-1"] Ports { Serf_LAN = 9 } Encrypt = )" + key,
+         "Db-1:9"},
+        {R"({"Datacenter": "a", "Server": true, "RETRY_JOIN": ["b"], "Encrypt": )" + key + "}",
+         "b:8301"},
+        {R"(Server { Server_Join { Retry_Join = ["c"] } Encrypt = )" + key + "}", "c:4648"},
+        {R"({"Start_Join": ["d"], "Encrypt_Key": )" + key + "}", "d:7946"}};
+    for (const auto& [text, peer] : configs) {
+        const AgentDescription agent = describe(text);
+        EXPECT_EQ(agent.peers, Texts{peer}) << text;
+        EXPECT_EQ(agent.keys,
+                  std::vector<base::Bytes>{base::toBytes(std::string_view("0123456789abcdef"))})
+            << text;
+    }
+    EXPECT_EQ(describe("memberlist:\n  Bind_Port: 9\n  join_members: [a]").peers, Texts{"a:7946"});
+}
+
+TEST_F(DescribedAgent, LetsALaterZeroValueWinOnlyInConsul) {
+    const std::string key = R"("MDEyMzQ1Njc4OWFiY2RlZg==")";
+    const auto nomad = parseAgentConfig(
+        {R"(name = "a" bind_addr = "10.0.0.3" ports { serf = 9 } client { enabled = true }
+            server { enabled = true bootstrap_expect = 1 encrypt = )" +
+             key + "}",
+         R"(name = "0" bind_addr = "" ports { serf = 0 }
+            server { enabled = false bootstrap_expect = 0 encrypt = "" })"},
+        {});
+    ASSERT_TRUE(nomad) << nomad.error();
+    EXPECT_EQ(nomad->listSeeds(), Texts{"10.0.0.3:9"});
+    EXPECT_EQ(nomad->keys.size(), 1u);
+    EXPECT_EQ(nomad->expectedNodes, 1u);
+    EXPECT_EQ(nomad->agent.name, "0");
+
+    const auto serf = parseAgentConfig({R"({"bind": "10.0.0.3:9", "encrypt_key": )" + key + "}",
+                                        R"({"bind": "", "encrypt_key": "", "keyring_file": ""})"},
+                                       {});
+    ASSERT_TRUE(serf) << serf.error();
+    EXPECT_EQ(serf->listSeeds(), Texts{"10.0.0.3:9"});
+    EXPECT_EQ(serf->keys.size(), 1u);
+
+    const auto consul = parseAgentConfig(
+        {"bootstrap = true encrypt = " + key, R"(Bootstrap = false Encrypt = "")"}, {});
+    ASSERT_TRUE(consul) << consul.error();
+    EXPECT_FALSE(consul->isEncrypted);
+    EXPECT_EQ(consul->expectedNodes, 2u);
+}
+
 TEST_F(DescribedAgent, HasTheReplicationFactorOfItsIngesters) {
     const std::string common =
         "common:\n  replication_factor: 2\n  ring: &ring\n"
