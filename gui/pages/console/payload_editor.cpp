@@ -1,16 +1,18 @@
 #include "gui/pages/console/payload_editor.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QCheckBox>
 #include <QComboBox>
-#include <QFileInfo>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
 #include <QScrollBar>
+#include <QTimer>
 #include <QToolButton>
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "engine/app_protocols/limits.h"
@@ -36,8 +38,8 @@ constexpr int kMaxInlineLines = 4;
 constexpr int kInlineTextMargin = 5;
 constexpr int kInlineExtraHeight = 8;
 constexpr int kTypeByteWidth = 56;
-/// memberlist's limit for a TCP message.
-constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
+/// Unlike QFileSystemWatcher, polling also works for a replaced file and on a network share.
+constexpr std::chrono::milliseconds kPayloadFilePollInterval{500};
 
 QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
     if (syntax == app_protocols::PayloadSource::Syntax::Json) {
@@ -141,7 +143,18 @@ QWidget* PayloadEditor::makeFilePane(const QString& name) {
     QPushButton* remove = makeButton(pane, name + QLatin1String("RemoveFile"));
     remove->setText(tr("Remove"));
     connect(remove, &QPushButton::clicked, this, &PayloadEditor::removeFile);
-    makeRowLayout(pane, {{m_fileLabel, 1}, remove}, {.margins = {10, 3, 10, 3}, .spacing = 8});
+    m_sendFileAsText = makeWidget<QCheckBox>(pane, name + QLatin1String("FileAsText"));
+    m_sendFileAsText->setText(tr("Send as text"));
+    m_sendFileAsText->setToolTip(tr("Send the bytes of the file unchanged"));
+    connect(m_sendFileAsText, &QCheckBox::clicked, this, [this](bool isChecked) {
+        m_file->setLiteral(isChecked);
+        showFile();
+    });
+    m_fileTimer = new QTimer(this);
+    m_fileTimer->setInterval(kPayloadFilePollInterval);
+    connect(m_fileTimer, &QTimer::timeout, this, &PayloadEditor::pollFile);
+    makeRowLayout(pane, {{m_fileLabel, 1}, m_sendFileAsText, remove},
+                  {.margins = {10, 3, 10, 3}, .spacing = 8});
     return pane;
 }
 
@@ -387,7 +400,15 @@ bool PayloadEditor::hasEncodingOptions() const {
 }
 
 std::optional<QByteArray> PayloadEditor::payload() const {
+    if (m_file) {
+        const PayloadFile::Content& file = m_file->read();
+        return file.error.isEmpty() ? std::optional(file.bytes) : std::nullopt;
+    }
     return m_content.error.isEmpty() ? std::optional(m_content.bytes) : std::nullopt;
+}
+
+QString PayloadEditor::inputError() const {
+    return m_file ? m_file->read().error : m_content.error;
 }
 
 void PayloadEditor::setPayload(const QByteArray& bytes) {
@@ -440,27 +461,28 @@ void PayloadEditor::loadFile(const QString& path) {
     if (m_view != File) {
         m_contentBeforeFile = m_content;
     }
-    const QFileInfo info(path);
-    QFile file(path);
-    m_content = Content();
-    QString reason;
-    if (!info.isFile()) {
-        // Opening a FIFO would block the GUI.
-        reason = tr("not a regular file");
-    } else if (file.open(QIODevice::ReadOnly)) {
-        m_content.bytes = file.read(kMaxPayloadFileBytes + 1);
-    }
-    if (file.error() != QFile::NoError) {
-        reason = file.errorString();
-    } else if (m_content.bytes.size() > kMaxPayloadFileBytes) {
-        reason = tr("the file is too large");
-    }
-    if (!reason.isEmpty()) {
-        m_content.error = tr("Cannot read %1: %2").arg(info.fileName(), reason);
-    }
-    m_fileLabel->setText(tr("File: %1").arg(info.fileName()));
+    m_file = std::make_unique<PayloadFile>(path, m_usesFieldNotation);
+    m_sendFileAsText->setChecked(false);
     m_view = File;
+    m_fileTimer->start();
+    showFile();
+}
+
+void PayloadEditor::showFile() {
+    const PayloadFile::Content& file = m_file->read();
+    m_content = {.bytes = file.bytes, .error = file.error};
+    m_fileLabel->setText(
+        file.format ? tr("File: %1, encoded as %2").arg(m_file->name(), nameSyntax(*file.format))
+                    : tr("File: %1").arg(m_file->name()));
+    m_sendFileAsText->setVisible(file.hasNotation || m_sendFileAsText->isChecked());
     refresh();
+}
+
+void PayloadEditor::pollFile() {
+    const PayloadFile::Content& file = m_file->read();
+    if (!file.bytes.isSharedWith(m_content.bytes) || file.error != m_content.error) {
+        showFile();
+    }
 }
 
 void PayloadEditor::removeFile() {
@@ -602,6 +624,10 @@ void PayloadEditor::markError(std::optional<std::size_t> offset) {
 }
 
 void PayloadEditor::refresh() {
+    if (m_view != File) {
+        m_fileTimer->stop();
+        m_file.reset();
+    }
     m_viewButtons[m_view]->setChecked(true);
     for (const View view : {Text, Hex, Json}) {
         setDisabledReason(*m_viewButtons[view], checkView(view));

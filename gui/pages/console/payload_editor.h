@@ -8,11 +8,14 @@
 #include <optional>
 
 #include "engine/app_protocols/payload/payload_source.h"
+#include "gui/pages/console/payload_file.h"
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
+class QTimer;
 class QToolButton;
 
 namespace swimscope::gui {
@@ -20,13 +23,13 @@ namespace swimscope::gui {
 /// Editor for a payload as text, hex, JSON or a file, with a line for an error.
 ///
 /// The editor stores the bytes, and a view only displays them. The bytes change if the user edits
-/// the text, the type byte or the encoding of JSON, or selects or removes a file. A view that
-/// cannot represent the bytes is disabled. Invalid input has no bytes, so it disables the other
-/// views.
+/// the text, the type byte or the encoding of JSON, or selects, changes or removes a file. A view
+/// that cannot represent the bytes is disabled. Invalid input has no bytes, so it disables the
+/// other views.
 ///
 /// With useFieldNotation(), text that names its format is encoded as it states, in every view. The
-/// Text view reads its input as `send` does, unless its source has a sample, which makes it
-/// literal.
+/// Text view and a file are read as `send` reads its input. A sample makes the Text view literal,
+/// and a checkbox the file.
 class PayloadEditor : public QFrame {
     Q_OBJECT
 
@@ -56,7 +59,7 @@ public:
     bool hasEncodingOptions() const;
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
     std::optional<QByteArray> payload() const;
-    QString inputError() const { return m_content.error; }
+    QString inputError() const;
     /// Shows `bytes` in the most readable view.
     void setPayload(const QByteArray& bytes);
     /// Like setPayload(), but Undo restores the previous text and its format. Undo and Redo of this
@@ -71,7 +74,8 @@ public:
     void setInput(const app_protocols::PayloadSource& source);
     /// Removes the text or the file, and keeps the format.
     void clear();
-    /// Reads the payload from a regular file. Later changes of the file have no effect.
+    /// Takes the payload from a regular file. payload() returns its content at the time of the
+    /// call.
     void loadFile(const QString& path);
     /// Shows `text` below the payload. `highlighted` selects the error color.
     void setError(const QString& text, bool highlighted);
@@ -127,6 +131,9 @@ private:
     void fitHeightToText();
     void chooseFile();
     void removeFile();
+    /// Shows the current content of the file.
+    void showFile();
+    void pollFile();
     void selectView(View view);
     /// Returns nullopt if `view` cannot represent the payload.
     std::optional<Source> findSource(View view) const;
@@ -149,6 +156,8 @@ private:
     QComboBox* m_encoding;
     QWidget* m_filePane;
     QLabel* m_fileLabel;
+    QCheckBox* m_sendFileAsText;
+    QTimer* m_fileTimer;
     QLabel* m_errorLabel;
 
     View m_view = Text;
@@ -156,6 +165,8 @@ private:
     Source m_shown;
     Content m_content;
     Content m_contentBeforeFile;
+    /// Set while the view is File.
+    std::unique_ptr<PayloadFile> m_file;
     /// The contents before and after each replaceContent(), by their position in the undo history.
     /// Undo and Redo restore only their text.
     QMap<int, Content> m_readings;

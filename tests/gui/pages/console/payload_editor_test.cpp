@@ -1,12 +1,16 @@
 #include "gui/pages/console/payload_editor.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QRandomGenerator>
+#include <QSignalSpy>
+#include <QStringEncoder>
+#include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTimer>
 #include <QToolButton>
@@ -32,6 +36,12 @@ class PayloadEditorTest : public QObject {
     }
     QString text() { return m_editor->textEdit().toPlainText(); }
     QByteArray bytes() { return m_editor->payload().value_or("invalid"); }
+
+    static void writePayloadFile(const QString& path, const QByteArray& content) {
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        QCOMPARE(file.write(content), content.size());
+    }
 
     /// Returns the CPU time to load `payload` and to type one character.
     std::clock_t measureEditing(const QByteArray& payload) {
@@ -288,6 +298,59 @@ private Q_SLOTS:
         button(Json).click();
         QCOMPARE(text(), "[1]");
         QCOMPARE(bytes(), QByteArray("\x91\x01"));
+    }
+
+    void takesTheCurrentContentOfAFile() {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("payload");
+        writePayloadFile(path, "first");
+        m_editor->loadFile(path);
+        writePayloadFile(path, "the second");
+        QCOMPARE(bytes(), QByteArray("the second"));
+
+        QVERIFY(QFile::remove(path));
+        QVERIFY(!m_editor->payload());
+        QVERIFY(m_editor->inputError().startsWith("Cannot read payload"));
+        QTRY_VERIFY(!button(Hex).isEnabled());
+        // The parent must learn that the input is valid again.
+        const QSignalSpy changes(m_editor, &PayloadEditor::changed);
+        writePayloadFile(path, "third");
+        QTRY_VERIFY(!changes.isEmpty() && m_editor->payload() == QByteArray("third"));
+    }
+
+    void readsTheNotationInAFileAsSendDoes() {
+        m_editor->useFieldNotation();
+        auto& asText = *m_editor->findChild<QCheckBox*>("testFileAsText");
+        const QTemporaryDir folder;
+        const QString path = folder.filePath("payload");
+        writePayloadFile(path, "msgpack([1])\r\n");
+        m_editor->loadFile(path);
+        QCOMPARE(bytes(), QByteArray("\x91\x01"));
+
+        QStringEncoder encoder(QStringEncoder::Utf16LE);
+        const QByteArray wide = encoder.encode(u"\ufeffmsgpack([1])");
+        for (const QByteArray& refused : {QByteArray("MsgPack([1])"), wide}) {
+            writePayloadFile(path, refused);
+            m_editor->loadFile(path);
+            QVERIFY(!m_editor->payload());
+            QVERIFY(!asText.isHidden());
+            asText.click();
+            QCOMPARE(bytes(), refused);
+        }
+        writePayloadFile(path, "SET(a,1)");
+        m_editor->loadFile(path);
+        QCOMPARE(bytes(), QByteArray("SET(a,1)"));
+        QVERIFY(asText.isHidden());
+    }
+
+    void refusesAMisspelledCallUntilTextIsSelected() {
+        m_editor->useFieldNotation();
+        m_editor->textEdit().setPlainText("JSON([1])");
+        QVERIFY(!m_editor->payload());
+        QVERIFY2(m_editor->inputError().contains("expected \"json(\""),
+                 qPrintable(m_editor->inputError()));
+        button(Text).click();
+        QCOMPARE(bytes(), QByteArray("JSON([1])"));
     }
 
     void longLineCostsNoMoreWithoutSpaces() {
