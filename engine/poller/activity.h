@@ -12,6 +12,7 @@
 #include "engine/io/task.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
+#include "engine/poller/fetch/cluster_boundary.h"
 #include "engine/poller/fetch/view_budget.h"
 #include "engine/poller/key_backoff.h"
 #include "engine/poller/known_members.h"
@@ -44,7 +45,8 @@ struct PollerContext {
           contacts(options.contacts ? options.contacts : std::make_shared<io::ContactPolicy>()),
           sender(peerSecurity, *contacts, random.next(), options.nonceSource),
           knownMembers(options.defaultPort, [this](const base::Endpoint& address) {
-              return contacts->canContact(address) && !keyBackoff.contains(address);
+              return contacts->canContact(address) && !keyBackoff.contains(address) &&
+                     !boundary.isOutside(address);
           }) {
         knownMembers.setAllTcpOnly(options.tcpOnly);
         allowOwnAddresses();
@@ -119,6 +121,10 @@ struct PollerContext {
     ViewBudget viewBudget;
     LocalNodeSource localNode;
     SavedNodes savedNodes;
+    ClusterBoundary boundary{localNode.address};
+    std::vector<BoundaryEvent> boundaryEvents;
+    /// Called after `knownMembers` has adopted a list. May be empty.
+    std::function<void(const MemberView&)> onListAdopted;
     /// The addresses of the last successful lookup of each host name and port of a poll.
     std::map<std::pair<std::string, std::uint16_t>, std::vector<base::Endpoint>> resolvedHosts;
     /// The members of Poller::pingFirst() that have not been pinged yet.

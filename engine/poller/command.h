@@ -59,8 +59,8 @@ struct MeasureConnectivity {
     /// Restricts the measurement to these nodes. Empty means all nodes.
     std::set<std::string> nodeNames{};
 };
-/// Starts or stops testing the links between live members in rotation. StopPolling also stops it.
-/// May be sent before any member is known.
+/// Starts or stops testing a few links of each member whose list has just been fetched. StopPolling
+/// also stops it. May be sent before any member is known.
 struct SampleLinks {
     bool isEnabled = true;
 };
@@ -117,9 +117,6 @@ struct SendMessage {
 struct AddFormerMember {
     std::string name;
     base::Endpoint address;
-    /// True if the address is a guess, and `name` only the start of the node's name. A response of
-    /// another node that lists no known member is then discarded.
-    bool isGuess = false;
 };
 /// Pings one node over UDP four times per second for 8 to 12 seconds, and asks it for one indirect
 /// probe of a random peer per second. Emits PingSeriesCompleted. An empty `node` accepts any node.

@@ -64,6 +64,8 @@ inline constexpr std::size_t kMaxStalledFetches = 256;
 /// Maximum number of former members tracked, and their retention time.
 inline constexpr std::size_t kMaxFormerMembers = 1024;
 inline constexpr base::Duration kFormerRetention = std::chrono::hours(6);
+/// Maximum number of nodes, and of addresses, that the ClusterBoundary stores.
+inline constexpr std::size_t kMaxBoundaryEntries = 4 * kMaxHosts;
 /// Maximum number of candidate names that are pinged over TCP to identify the node at an address. A
 /// push/pull response does not name its sender, and a node acks only pings for its own name.
 inline constexpr std::size_t kMaxNameGuesses = 64;

@@ -189,6 +189,14 @@ SavedNodes Poller::replaceSavedNodes(SavedNodes nodes) {
     return std::exchange(m_impl->context.savedNodes, std::move(nodes));
 }
 
+void Poller::restrictToOneCluster(ClusterFacts facts) {
+    m_impl->context.boundary.enable(std::move(facts));
+}
+
+std::vector<BoundaryEvent> Poller::takeBoundaryEvents() {
+    return std::exchange(m_impl->context.boundaryEvents, {});
+}
+
 bool Poller::isAddressOf(std::string_view seed, const base::Endpoint& address) const {
     const PollerContext& context = m_impl->context;
     const auto parsed = base::parseSeed(seed, context.options.defaultPort);

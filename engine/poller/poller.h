@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/io/state_machine.h"
+#include "engine/poller/boundary_event.h"
 #include "engine/poller/command.h"
 #include "engine/poller/event.h"
 #include "engine/poller/options.h"
@@ -55,6 +56,10 @@ public:
     /// Replaces the saved nodes and returns the previous ones. Their pending polls become ordinary
     /// polls, which a new PollCluster command cancels.
     SavedNodes replaceSavedNodes(SavedNodes nodes);
+    /// Restricts the poller to one cluster; see ClusterBoundary. A list that is not adopted adds no
+    /// member and emits a BoundaryEvent instead of FetchSucceeded.
+    void restrictToOneCluster(ClusterFacts facts);
+    std::vector<BoundaryEvent> takeBoundaryEvents();
     /// Returns true if `seed`, in the form "[NAME/]HOST[:PORT]", stands for `address`. A host name
     /// stands for the result of its last lookup by FetchMembers or PollCluster.
     bool isAddressOf(std::string_view seed, const base::Endpoint& address) const;

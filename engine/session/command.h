@@ -165,7 +165,8 @@ struct SetPollingCommand {
 /// immediate. The round is reported by poller::PollProgress events.
 struct RefreshCommand {};
 /// Approves the step that events::ConnectionState::approval names. An approved upload also covers
-/// the later connections of the session.
+/// the later connections of the session. In a connected session, approves the nodes for which a
+/// SendCommand has failed with base::ErrorCode::Rejected; see ClusterChangeGuard.
 struct ApproveCommand {};
 /// Starts or stops a capture of the gossip of the listed nodes with tcpdump. Its progress is
 /// reported by events::CaptureState. Refused by a remote session, with a pipe and in the demo.

@@ -263,6 +263,7 @@ void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
 }
 
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
+    m_pendingMessage.reset();
     m_captureBridge.close();
     m_models.reset(settings.capabilities(), m_keepsMessages && !settings.file());
     m_packetQueue = settings.packets;
@@ -325,6 +326,7 @@ void SessionBridge::send(const OutgoingMessage& message) {
                 group = id;
             }
         }
+        m_pendingMessage = {group, message};
     }
 }
 
@@ -470,6 +472,12 @@ void SessionBridge::emitSignals(const events::FeedRecord& record) {
     if (const auto* result = record.as<events::CommandResult>()) {
         if (result->final) {
             Q_EMIT commandFinished(*result);
+        }
+        if (result->final && m_pendingMessage && m_pendingMessage->first == result->id) {
+            const OutgoingMessage message = std::exchange(m_pendingMessage, std::nullopt)->second;
+            if (result->isRejected) {
+                Q_EMIT sendNeedsApproval(message);
+            }
         }
     } else if (record.as<events::Suspicion>()) {
         m_historyBridge.noteChange(wallTime(record));

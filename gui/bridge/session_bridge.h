@@ -128,6 +128,8 @@ Q_SIGNALS:
     void commandRefused(const QString& reason);
     /// Emitted for the final result of each command.
     void commandFinished(const events::CommandResult& result);
+    /// Emitted if the session has refused the last direct message until session::ApproveCommand.
+    void sendNeedsApproval(const OutgoingMessage& message);
 
 private:
     /// Life cycle of a session, in order. The two leave states can be skipped.
@@ -195,6 +197,8 @@ private:
     std::optional<ConnectionSettings> m_pendingSettings;
     /// The argument of the latest start().
     bool m_keepsMessages = false;
+    /// The last direct message and the ID of its first command, until that command has a result.
+    std::optional<std::pair<swim::CommandId, OutgoingMessage>> m_pendingMessage;
     /// See fail().
     QString m_failure;
 };

@@ -325,6 +325,11 @@ ParseResult parseTestUdp(ConsoleArguments& arguments) {
                                                           base::phrase("Usage: test-udp"));
 }
 
+ParseResult parseApprove(ConsoleArguments& arguments) {
+    return parseWithoutArguments<session::ApproveCommand>(arguments,
+                                                          base::phrase("Usage: approve"));
+}
+
 ParseResult parseRefresh(ConsoleArguments& arguments) {
     return parseWithoutArguments<session::RefreshCommand>(arguments,
                                                           base::phrase("Usage: refresh"));
@@ -435,6 +440,9 @@ const std::vector<CommandSpec>& commandSpecs() {
          base::phrase(
              "Acknowledge an incident or dead node, or forget a node known only from the history."),
          parseAcknowledge, true},
+        {"approve", "approve",
+         base::phrase("Allow messages after a warning that the nodes may be another cluster."),
+         parseApprove},
         {"refresh", "refresh", base::phrase("Poll every node once, even while polling is paused."),
          parseRefresh},
         {"pause", "pause",

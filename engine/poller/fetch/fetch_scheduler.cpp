@@ -124,7 +124,12 @@ void FetchScheduler::dispatchUpdates(base::Instant now, ActiveFetch& running) {
         }
         m_listener.onFetchFailed(now, running.request, *updates.failure);
     }
-    if (isSavedNode(running.request)) {
+    // A node of another cluster can ack the name of a member.
+    const bool isWithheld =
+        updates.view && m_context.knownMembers.findView(updates.view->observer) != updates.view;
+    const bool isStranger = isWithheld && !updates.view->observer.empty();
+    if (isStranger || m_context.boundary.isOutside(target.address) ||
+        isSavedNode(running.request)) {
         updates.pings.clear();
     }
     for (PingCompleted& ping : updates.pings) {

@@ -13,7 +13,7 @@ void FormerMembers::add(base::Instant now, std::span<const KnownMember> reaped) 
 }
 
 void FormerMembers::add(base::Instant now, const AddFormerMember& member) {
-    add(member.name, {member.address, now, /*wasLive=*/false, member.isGuess});
+    add(member.name, {member.address, now, /*wasLive=*/false});
 }
 
 void FormerMembers::add(const std::string& name, Record former) {

@@ -20,8 +20,6 @@ public:
         base::Instant since{};
         /// True if the last view that listed the node reported it alive or suspect.
         bool wasLive = false;
-        /// See AddFormerMember::isGuess.
-        bool isGuess = false;
     };
 
     void add(base::Instant now, std::span<const KnownMember> reaped);
@@ -30,7 +28,6 @@ public:
     void add(base::Instant now, const AddFormerMember& member);
     /// Removes nodes that are listed again or have expired.
     void prune(base::Instant now, const KnownMembers& knownMembers);
-    void remove(const std::string& name) { m_all.erase(name); }
     const std::map<std::string, Record>& all() const { return m_all; }
 
 private:

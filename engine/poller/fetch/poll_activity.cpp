@@ -31,6 +31,10 @@ const ViewRow* findOwnRow(const MemberView& view) {
     return hasOneScope && !view.partial ? view.find(view.expectedName) : nullptr;
 }
 
+FetchFailure makeOtherNodeFailure() {
+    return {FetchError::OtherNode, base::phrase("a node outside this cluster responds there")};
+}
+
 using HostAddresses = base::Result<std::vector<base::Endpoint>>;
 
 /// Returns 1 to kMaxAddressesPerName addresses. The driver enforces the timeout.
@@ -137,6 +141,7 @@ void PollActivity::begin(base::Instant now, PollerCommandId id, const PollMember
 
 void PollActivity::begin(base::Instant now, PollerCommandId id, const AddFormerMember& member) {
     m_former.add(now, member);
+    context().boundary.addNode(now, member.name, member.address);
     if (context().knownMembers.canPoll(member.address)) {
         m_scheduler.add({{member.address, member.name}, std::nullopt, /*presumedDown=*/true});
     }
@@ -282,7 +287,7 @@ io::Task<> PollActivity::resolveSeed(std::string text, base::Seed seed) {
 }
 
 void PollActivity::expire(base::Instant now) {
-    if (const auto node = context().pairing.takePollRequest()) {
+    while (const auto node = context().pairing.takePollRequest()) {
         m_scheduler.add(
             {{node->address, node->name}, std::nullopt, /*presumedDown=*/false, /*isUrgent=*/true});
     }
@@ -304,10 +309,11 @@ void PollActivity::advance(base::Instant now) {
     do {
         m_scheduler.process(now);
         addFallbackNodes();
-    } while (queueRoundTargets() || queueDownNodes());
+    } while (queueRoundTargets() || queueDownNodes() || settleHeldLists(now));
     endRoundIfComplete(now);
-    // The first change after a narrow round starts the next round at once.
-    if (m_poll && m_poll->nextRound && m_sampler.isWideningDue(now)) {
+    // The first change after a narrow round starts the next round at once, and so does a held list.
+    const bool isRoundDue = m_sampler.isWideningDue(now) || !context().boundary.heldLists().empty();
+    if (m_poll && m_poll->nextRound && isRoundDue) {
         m_poll->nextRound = std::min(*m_poll->nextRound, now + std::chrono::milliseconds(1));
     }
 }
@@ -380,17 +386,46 @@ bool PollActivity::queueDownNodes() {
     return !targets.empty();
 }
 
-/// Ends the round if it is complete. Repeated polling does not wait for the fetches that recheck
-/// dead, left and reaped nodes. A one-shot poll does wait for them, because no later round would
-/// report their results.
-void PollActivity::endRoundIfComplete(base::Instant now) {
+/// Repeated polling does not wait for the fetches that recheck dead, left and reaped nodes. A
+/// one-shot poll does wait for them, because no later round would report their results.
+bool PollActivity::canEndRound() const {
     if (!m_poll || !m_poll->isRoundComplete()) {
+        return false;
+    }
+    return m_poll->command.interval > base::Duration{} || !m_scheduler.hasDownNodeFetches();
+}
+
+/// Decides about the held lists before the round ends. Returns true if it has decided about any,
+/// because an adopted list can add nodes to the round.
+bool PollActivity::settleHeldLists(base::Instant now) {
+    if (context().boundary.heldLists().empty() || !canEndRound()) {
+        return false;
+    }
+    const bool isLastRound = m_poll->command.interval <= base::Duration{};
+    const base::Instant roundStart = m_sampler.roundStart();
+    bool hasDecided = false;
+    // Each decision removes its list from the original.
+    const auto heldLists = context().boundary.heldLists();
+    for (const auto& [address, held] : heldLists) {
+        // The polls from before the list arrived may have failed because this host was cut off.
+        const bool hasAskedPeers =
+            isLastRound || (m_sampler.scope() != PollScope::Narrow && held.since <= roundStart);
+        const auto decision = context().boundary.reconsider(*held.view, roundStart, hasAskedPeers);
+        if (decision == ClusterBoundary::Decision::Hold) {
+            m_sampler.widen(now);
+            continue;
+        }
+        applyDecision(now, {held.view->address, nameAtAddress(address)}, held.view, decision);
+        hasDecided = true;
+    }
+    return hasDecided;
+}
+
+void PollActivity::endRoundIfComplete(base::Instant now) {
+    if (!canEndRound()) {
         return;
     }
     const bool once = m_poll->command.interval <= base::Duration{};
-    if (once && m_scheduler.hasDownNodeFetches()) {
-        return;
-    }
     ActivePoll& poll = *m_poll;
     m_sampler.endRound(now, poll.round->hasAnyResponse());
     PollProgress done = poll.progress(now, context().knownMembers, m_sampler);
@@ -408,6 +443,7 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     context().emitEvent(done);
     if (round->hasAnyResponse()) {
         poll.hadResponse = true;
+        context().boundary.prune(now);
     }
     if (!once) {
         // Schedule the next round, at least 1 ms from now in case this round took longer than the
@@ -432,43 +468,58 @@ std::string PollActivity::nameAtAddress(const base::Endpoint& address) const {
     return member == nullptr ? std::string() : std::string(member->name());
 }
 
-bool PollActivity::isWrongGuess(const FetchScheduler::Request& request,
-                                const MemberView& view) const {
-    const auto former = m_former.all().find(request.target.name);
-    const auto isKnown = [this](const ViewRow& row) {
-        return context().knownMembers.find(row.name()) != nullptr;
-    };
-    const bool isGuess = former != m_former.all().end() && former->second.isGuess;
-    return isGuess && !view.observer.starts_with(former->first) &&
-           std::ranges::none_of(view.rows, isKnown);
-}
-
 void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
                                     const MemberViewRef& view) {
-    if (isWrongGuess(request, *view)) {
-        m_former.remove(request.target.name);
-        if (m_poll && m_poll->round) {
-            m_poll->round->recordFailure(
-                request.target, base::phrase("a node outside this cluster responds there"));
-        }
-        return;
-    }
-    if (m_scheduler.isSavedNode(request)) {
-        if (!context().savedNodes.canAccept(*view)) {
-            const FetchFailure failure{FetchError::OtherNode,
-                                       base::phrase("a node outside this cluster responds there")};
-            // A node that has moved to another cluster under its name has not exited.
-            if (view->observer != request.target.name) {
-                onFetchFailed(now, request, failure);
-            }
-            onRoundFetchFailed(now, request, failure);
-            return;
-        }
+    using Decision = ClusterBoundary::Decision;
+    Decision decision = Decision::Adopt;
+    if (!m_scheduler.isSavedNode(request)) {
+        decision = context().boundary.classify(*view, request.isInRound());
+    } else if (context().savedNodes.canAccept(*view)) {
         context().knownMembers.addSeedSubnet(view->address.ip);
+    } else {
+        // A node that has moved to another cluster under its name has not exited.
+        if (view->observer != request.target.name) {
+            onFetchFailed(now, request, makeOtherNodeFailure());
+        }
+        onRoundFetchFailed(now, request, makeOtherNodeFailure());
+        return;
     }
     if (const ViewRow* own = findOwnRow(*view)) {
         context().contacts->addAdvertisedAddress(view->address, own->identity->address());
     }
+    applyDecision(now, request.target, view, decision);
+    if (decision == Decision::Hold || decision == Decision::Reject) {
+        context().boundaryEvents.push_back(
+            {.kind = BoundaryEvent::Kind::Withheld, .view = view, .commandId = request.commandId});
+        onRoundFetchFailed(now, request, makeOtherNodeFailure());
+    }
+    if (request.commandId) {
+        context().completeCommand(*request.commandId, /*ok=*/true, formatFetchResult(*view));
+        m_requests.erase(*request.commandId);
+    }
+}
+
+void PollActivity::applyDecision(base::Instant now, const PollTarget& target,
+                                 const MemberViewRef& view, ClusterBoundary::Decision decision) {
+    switch (decision) {
+        case ClusterBoundary::Decision::Follow:
+            context().boundaryEvents.push_back({BoundaryEvent::Kind::Followed, view});
+            [[fallthrough]];
+        case ClusterBoundary::Decision::Adopt:
+            adoptList(now, target, view);
+            break;
+        case ClusterBoundary::Decision::Hold:
+            context().boundary.hold(view);
+            break;
+        case ClusterBoundary::Decision::Reject:
+            rejectList(now, view);
+            break;
+    }
+}
+
+void PollActivity::adoptList(base::Instant now, const PollTarget& target,
+                             const MemberViewRef& view) {
+    context().boundary.adopt(*view);
     m_sampler.recordView(now, *view);
     context().knownMembers.addView(view);
     std::erase_if(context().savedNodes.names, [this](const auto& saved) {
@@ -476,9 +527,8 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
         return member != nullptr && member->isLive();
     });
     context().emitEvent(FetchSucceeded{view});
-    if (request.commandId) {
-        context().completeCommand(*request.commandId, /*ok=*/true, formatFetchResult(*view));
-        m_requests.erase(*request.commandId);
+    if (context().onListAdopted) {
+        context().onListAdopted(*view);
     }
     if (m_poll && m_poll->round) {
         m_poll->lastWork = now;
@@ -486,13 +536,31 @@ void PollActivity::onFetchSucceeded(base::Instant now, const FetchScheduler::Req
         if (m_sampler.scope() == PollScope::Wide) {
             m_sampler.selectMembers();
         }
-        m_poll->round->recordResponse(request.target, *view);
+        m_poll->round->recordResponse(target, *view);
         emitProgress(now);
     }
 }
 
+/// Reports a failed poll of the node that had the address, so that its last list ceases to count.
+void PollActivity::rejectList(base::Instant now, const MemberViewRef& view) {
+    const auto owner = context().boundary.findOwner(view->address);
+    if (!owner) {
+        return;
+    }
+    // The notice would be wrong for a lone node, which may have restarted under a new name.
+    if (context().boundary.markForeign(view->address) && view->rows.size() > 1) {
+        context().boundaryEvents.push_back(
+            {BoundaryEvent::Kind::Foreign, view, owner->name, owner->hasLeft});
+    }
+    const KnownMember* member = context().knownMembers.find(owner->name);
+    const bool isDown = member == nullptr || !member->isLive();
+    onFetchFailed(now, {{view->address, owner->name}, std::nullopt, /*presumedDown=*/isDown},
+                  makeOtherNodeFailure());
+}
+
 void PollActivity::onFetchFailed(base::Instant now, const FetchScheduler::Request& request,
                                  const FetchFailure& failure) {
+    context().boundary.release(request.target.address);
     if (context().savedNodes.isFallback && m_scheduler.isSavedNode(request)) {
         return;
     }

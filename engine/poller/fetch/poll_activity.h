@@ -66,8 +66,6 @@ private:
                               const PollSampler& sampler) const;
     };
 
-    /// See AddFormerMember::isGuess.
-    bool isWrongGuess(const FetchScheduler::Request& request, const MemberView& view) const;
     void onFetchChanged() override { m_advance.request(); }
     std::string nameAtAddress(const base::Endpoint& address) const override;
     void onFetchSucceeded(base::Instant now, const FetchScheduler::Request& request,
@@ -94,8 +92,15 @@ private:
     void addFallbackNodes();
     bool queueRoundTargets();
     bool queueDownNodes();
+    bool canEndRound() const;
     void endRoundIfComplete(base::Instant now);
     void emitProgress(base::Instant now);
+    /// Applies the boundary's decision about a list from `target`.
+    void applyDecision(base::Instant now, const PollTarget& target, const MemberViewRef& view,
+                       ClusterBoundary::Decision decision);
+    void adoptList(base::Instant now, const PollTarget& target, const MemberViewRef& view);
+    void rejectList(base::Instant now, const MemberViewRef& view);
+    bool settleHeldLists(base::Instant now);
 
     FetchScheduler m_scheduler;
     PollSampler m_sampler;

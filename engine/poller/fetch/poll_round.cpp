@@ -164,11 +164,11 @@ void PollRound::queueListedNode(const ViewRow& row) {
 }
 
 void PollRound::recordFailure(const PollTarget& target, const base::LocalizedText& reason) {
-    AddressState& state = m_addresses[target.address];
-    if (state != AddressState::Requested) {
+    const auto entry = m_addresses.find(target.address);
+    if (entry == m_addresses.end() || entry->second != AddressState::Requested) {
         return;
     }
-    state = AddressState::Failed;
+    entry->second = AddressState::Failed;
     ++m_progress.failed;
     m_failures.insert_or_assign(formatTarget(target), reason);
     const auto named = m_names.find(target.name);

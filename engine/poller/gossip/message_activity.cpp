@@ -93,6 +93,9 @@ std::optional<base::Phrase> MessageActivity::findRefusal(const base::Endpoint& t
     if (!context().contacts->canContact(to)) {
         return io::ContactPolicy::describeRefusal(to);
     }
+    if (context().boundary.isOutside(to)) {
+        return base::phrase("a node outside this cluster responds there");
+    }
     const auto encrypts = [](const wire::Security& security) {
         return security.encryptionEnabled() && security.verifyOutgoing;
     };

@@ -244,6 +244,10 @@ base::Status CommandRunner::execute(const SetModeCommand& set) {
 }
 
 base::Status CommandRunner::execute(const JoinCommand& join) {
+    // The seed of another cluster stays outside the session of a member, unless the join merges it.
+    if (m_outbox.connection().kind != events::ConnectionState::Kind::Joined) {
+        m_monitor.clusterChanges().enterJoinSeeds(join.seeds);
+    }
     m_modes.join(m_now, m_id, join);
     return {};
 }
@@ -384,10 +388,23 @@ base::Status CommandRunner::execute(const SendCommand& send) {
     return m_modes.isAdmitted() ? sendAsMember(send) : sendAsNonMember(send);
 }
 
+void CommandRunner::refuseSend(const SendCommand& send, const base::Error& cause) {
+    m_outbox.report(swim::Event(swim::CommandResult{
+        .id = m_id,
+        .ok = false,
+        .text = base::phrase("Cannot send to {0}: {1}", send.node, cause.text.phrase()),
+        .elapsed = {},
+        .cause = cause}));
+}
+
 base::Status CommandRunner::sendAsNonMember(const SendCommand& send) {
     auto message = prepareNonMemberMessage(send);
     if (!message) {
         return message.failure();
+    }
+    if (base::Status status = m_monitor.clusterChanges().checkSend(); !status) {
+        refuseSend(send, status.failure());
+        return {};
     }
     m_outbox.recipients().recordBytes(m_id, message->payload);
     m_monitor.submit(m_id, *std::move(message));
@@ -398,15 +415,8 @@ base::Status CommandRunner::sendAsMember(const SendCommand& send) {
     const std::set<diagnosis::Recipient> recipients = findRecipients(send.node);
     const diagnosis::MemberStatus* listed = m_monitor.status().find(send.node);
     if (recipients.empty() && listed != nullptr) {
-        // Another process may have the node's former address by now. This result is reported here,
-        // because the record of the message shows its cause separately.
-        const base::Phrase cause = describeUnlistedNode(listed->nodeVerdict().state());
-        m_outbox.report(swim::Event(
-            swim::CommandResult{.id = m_id,
-                                .ok = false,
-                                .text = base::phrase("Cannot send to {0}: {1}", send.node, cause),
-                                .elapsed = {},
-                                .cause = base::Error{cause}}));
+        // Another process may have the node's former address by now.
+        refuseSend(send, base::Error{describeUnlistedNode(listed->nodeVerdict().state())});
         return {};
     }
     events::PreparedMessage prepared = prepareMemberMessage(toMessageRequest(send, recipients));
@@ -670,7 +680,11 @@ base::Status CommandRunner::execute(const SetPollingCommand& set) {
 }
 
 base::Status CommandRunner::execute(const ApproveCommand&) {
-    return base::Error{base::phrase("No step is waiting for an approval")};
+    if (!m_monitor.clusterChanges().approve()) {
+        return base::Error{base::phrase("No step is waiting for an approval")};
+    }
+    reportSuccess(base::phrase("Approved"));
+    return {};
 }
 
 base::Status CommandRunner::execute(const WatchCommand& watch) {

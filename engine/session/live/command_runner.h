@@ -85,6 +85,8 @@ private:
     base::Status checkWritable(const SessionCommand& command);
     /// Returns the poller's command for a message that is sent without membership.
     base::Result<poller::SendMessage> prepareNonMemberMessage(const SendCommand& send);
+    /// Reports the failure together with its cause, which the record of the message shows.
+    void refuseSend(const SendCommand& send, const base::Error& cause);
     base::Status sendAsNonMember(const SendCommand& send);
     base::Status sendAsMember(const SendCommand& send);
     /// Checks and encodes a message of the local node.

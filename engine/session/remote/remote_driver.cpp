@@ -134,8 +134,7 @@ bool RemoteDriver::decideToLeavePod() {
 }
 
 void RemoteDriver::approve(swim::CommandId id) {
-    const Approval approval =
-        m_phase == Phase::Launching ? m_follower.connection().approval : Approval::None;
+    const Approval approval = m_follower.connection().approval;
     if (approval == Approval::None) {
         reply(id, false, base::phrase("No step is waiting for an approval"));
         deliverEvents();
@@ -378,7 +377,7 @@ void RemoteDriver::endByLeave(swim::CommandId id) {
 }
 
 void RemoteDriver::execute(swim::CommandId id, SessionCommand command) {
-    if (std::holds_alternative<ApproveCommand>(command)) {
+    if (std::holds_alternative<ApproveCommand>(command) && m_phase == Phase::Launching) {
         approve(id);
         return;
     }

@@ -183,6 +183,19 @@ bool confirmUdpTest(QWidget* window) {
         window);
 }
 
+bool confirmSendAfterClusterChange(const ConfirmationContext& cluster, QWidget* window) {
+    return ConfirmDialog::confirm(
+        {Confirmations::tr("Send message"),
+         Confirmations::tr("The listed nodes may no longer be %1. Send the message anyway?")
+             .arg(cluster.name),
+         Confirmations::tr("A node now lists none of its former peers. Either all nodes were "
+                           "replaced, or its address has passed to another cluster. Check the "
+                           "nodes first, because the message cannot be recalled."),
+         Confirmations::tr("Send"),
+         {}},
+        window);
+}
+
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window) {
     const auto datagrams = static_cast<int>(
         events::connectivityPacketCount(static_cast<std::uint64_t>(cluster.livePeers)));

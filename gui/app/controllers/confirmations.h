@@ -46,6 +46,8 @@ bool confirmEndMonitoring(SessionBridge& bridge, QWidget* window);
 bool confirmBroadcast(const ConfirmationContext& cluster, QWidget* window);
 /// Like confirmBroadcast(), for a message or query with `count` named recipients.
 bool confirmSendToNodes(const ConfirmationContext& cluster, int count, QWidget* window);
+/// Asks before the first message to nodes that may have replaced the observed cluster.
+bool confirmSendAfterClusterChange(const ConfirmationContext& cluster, QWidget* window);
 /// Asks before measuring connectivity, because it sends UDP packets from an otherwise read-only
 /// session.
 bool confirmMeasureConnectivity(const ConfirmationContext& cluster, QWidget* window);

@@ -100,6 +100,16 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     }
     connect(m_widgets.toolBar->learnButton, &QToolButton::clicked, m_widgets.welcome,
             &WelcomePage::lessonsRequested);
+    // The dialog must not run while the bridge applies a batch of the feed.
+    connect(
+        &bridge, &SessionBridge::sendNeedsApproval, this,
+        [this](const OutgoingMessage& message) {
+            if (confirmSendAfterClusterChange(m_connections.confirmationContext(), this)) {
+                m_bridge.submit(session::ApproveCommand{});
+                m_bridge.send(message);
+            }
+        },
+        Qt::QueuedConnection);
     connect(&m_appearance, &WindowAppearance::restartRequested, this,
             &MainWindow::restartRequested);
     connect(&SettingsFile::instance(), &SettingsFile::writeFailed, m_widgets.status,

@@ -1,6 +1,7 @@
 #include "engine/session/live/monitor/cluster_monitor.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "engine/app_protocols/incoming.h"
@@ -61,6 +62,7 @@ void ClusterMonitor::start(base::Instant now) {
     updateUdpProbing(now);
     updateAddresses(now);
     m_poller.poller().setGossipCapture(true);
+    m_clusterChanges.start();
     m_poller.transport().start();
     m_polls.start();
     m_raft.start(now);
@@ -241,7 +243,21 @@ ClusterMonitor::Output ClusterMonitor::drain(base::Instant now) {
         m_analyzer.beginCatchUp(now);
     }
     m_history.reportMovedNodes(now);
-    for (poller::PollerEvent& event : m_poller.takeEvents(now)) {
+    std::vector<poller::PollerEvent> polled = m_poller.takeEvents(now);
+    std::map<poller::PollerCommandId, poller::BoundaryEvent> requested;
+    for (poller::BoundaryEvent& event : m_poller.poller().takeBoundaryEvents()) {
+        if (const auto id = event.commandId) {
+            requested.emplace(*id, std::move(event));
+        } else {
+            handleBoundaryEvent(event, output);
+        }
+    }
+    for (poller::PollerEvent& event : polled) {
+        // A requested list must directly precede the result of its command.
+        const auto* result = std::get_if<poller::PollerResult>(&event);
+        if (result && requested.contains(result->id)) {
+            handleBoundaryEvent(requested.at(result->id), output);
+        }
         handleEvent(now, std::move(event), output);
     }
     m_poller.poller().takeGossip(output.gossip);
@@ -304,22 +320,32 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     }
 }
 
+void ClusterMonitor::handleBoundaryEvent(const poller::BoundaryEvent& event, Output& output) {
+    if (isFromIgnoredNode(poller::FetchSucceeded{event.view})) {
+        return;
+    }
+    if (event.kind != poller::BoundaryEvent::Kind::Withheld) {
+        m_clusterChanges.handle(event);
+        return;
+    }
+    // A join makes its own decision about another cluster.
+    const poller::MemberViewRef view = m_analyzer.decodeState(renumberKey(event.view));
+    if (!view->partial) {
+        output.inputs.emplace_back(view);
+    }
+    if (event.commandId && !hasLocalNode()) {
+        m_outbox.report(poller::PollerEvent(poller::FetchSucceeded{view}));
+    }
+}
+
 /// Handles an event that contains a FetchSucceeded.
 void ClusterMonitor::handleFetch(base::Instant now, poller::PollerEvent event, Output& output) {
     const poller::MemberViewRef& view = std::get<poller::FetchSucceeded>(event).view;
-    if (!isForeignCluster(*view)) {
-        m_analyzer.handle(now, event);
-        m_guard.handleView(*view, m_analyzer.product());
-        updateUdpProbing(now);
-        m_history.handleView(now, *view);
-        m_outbox.setProduct(m_analyzer.product());
-    } else if (std::string owner = findOnlyNodeAt(status(), view->address); !owner.empty()) {
-        // Without a result, the analyzer would keep the owner's last poll as current evidence.
-        m_analyzer.handle(
-            now, poller::FetchFailed{view->address, std::move(owner),
-                                     base::phrase("a node outside this cluster responds there"),
-                                     poller::FetchError::OtherNode});
-    }
+    m_analyzer.handle(now, event);
+    m_guard.handleView(*view, m_analyzer.product());
+    updateUdpProbing(now);
+    m_history.handleView(now, *view);
+    m_outbox.setProduct(m_analyzer.product());
     updateSeedChecker(event);
     handleView(now, view);
     if (!view->partial) {
@@ -482,19 +508,6 @@ void ClusterMonitor::handleResult(base::Instant now, const poller::PollerResult&
         reported.text = m_lastDiagnosis.finding->text;
     }
     m_outbox.report(swim::Event(std::move(reported)));
-}
-
-/// Returns true if the member list is from a node outside the monitored cluster, that is, from a
-/// non-seed that lists no known member and runs no registered instance. The user may have fetched
-/// it, or the node has taken over a member's address. Such a list is displayed but not analyzed.
-bool ClusterMonitor::isForeignCluster(const poller::MemberView& view) const {
-    const auto isKnown = [this](const poller::ViewRow& row) { return status().find(row.name()); };
-    const bool hasMonitoredCluster = m_config.settings.autoStart && !status().members.empty();
-    if (!hasMonitoredCluster || m_poller.isAddressOf(m_config.pollSeeds, view.address)) {
-        return false;
-    }
-    return std::none_of(view.rows.begin(), view.rows.end(), isKnown) &&
-           !m_analyzer.isRegisteredInstance(view);
 }
 
 bool ClusterMonitor::isUnwantedSample(const poller::PollerEvent& event) const {

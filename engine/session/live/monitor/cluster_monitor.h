@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/session/live/monitor/broadcast_guard.h"
+#include "engine/session/live/monitor/cluster_change_guard.h"
 #include "engine/session/live/monitor/history_restorer.h"
 #include "engine/session/live/monitor/join_input.h"
 #include "engine/session/live/monitor/name_conflict_checker.h"
@@ -88,6 +89,7 @@ public:
     PollerHost& poller() { return m_poller; }
     PollSchedule& polls() { return m_polls; }
     const PollSchedule& polls() const { return m_polls; }
+    ClusterChangeGuard& clusterChanges() { return m_clusterChanges; }
     NameConflictChecker& nameConflicts() { return m_nameConflicts; }
     ProbeSchedule& probes() { return m_probes; }
     LiveAnalyzer& analyzer() { return m_analyzer; }
@@ -96,6 +98,7 @@ public:
 private:
     void resumePolling(base::Instant now);
     void handleEvent(base::Instant now, poller::PollerEvent event, Output& output);
+    void handleBoundaryEvent(const poller::BoundaryEvent& event, Output& output);
     void handleFetch(base::Instant now, poller::PollerEvent event, Output& output);
     void handleCheck(const poller::EndpointChecked& checked, Output& output);
     bool consumeUserMessage(base::Instant now, const poller::GossipReceived& gossip,
@@ -108,7 +111,6 @@ private:
     void notifyOnce(events::SessionNotice::Severity severity, const base::Phrase& text);
     void handleResult(base::Instant now, const poller::PollerResult& result);
     bool isFromIgnoredNode(const poller::PollerEvent& event) const;
-    bool isForeignCluster(const poller::MemberView& view) const;
     /// Returns true for an RTT sample over TCP, unless Observe mode measures the RTT that way.
     bool isUnwantedSample(const poller::PollerEvent& event) const;
     /// Applies the decision of the BroadcastGuard.
@@ -131,6 +133,7 @@ private:
     ProbeDispatcher m_dispatcher;
     SeedChecker m_seedChecker;
     NameConflictChecker m_nameConflicts{m_poller};
+    ClusterChangeGuard m_clusterChanges{m_config, m_poller, m_analyzer, m_outbox};
     RaftMonitor m_raft;
     /// The progress of the polls while HistoryRestorer::isAwaitingClient() is true.
     std::vector<poller::PollProgress> m_heldProgress;

@@ -108,8 +108,7 @@ void ProbeDispatcher::send(const diagnosis::ProbeRequest& request,
             break;
 
         case Probe::AddressPoll:
-            m_poller.submitInternal(
-                poller::AddFormerMember{request.node, request.address, /*isGuess=*/true});
+            m_poller.submitInternal(poller::AddFormerMember{request.node, request.address});
             break;
 
         case Probe::PingSeries:

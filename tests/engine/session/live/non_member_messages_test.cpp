@@ -114,14 +114,9 @@ TEST(NonMemberMessage, IsRefusedForANameThatTwoClustersUse) {
     clusters.startRange(5, 6, 'b');
     clusters.start(7, 'b', "db");
     laptop.settings.mode = AccessMode::Observe;
+    laptop.settings.seeds.push_back(ClusterAgent::addressOf(5).toString());
     laptop.start();
     laptop.cluster.runFor(20s);
-    ASSERT_TRUE(laptop.execute(SendCommand{"db", base::toBytes("x")}).ok);
-
-    clusters.find(3)->stop();
-    laptop.cluster.runFor(90s);
-    clusters.start(3, 'b');
-    ASSERT_TRUE(laptop.await([&] { return laptop.host.status().find("n5") != nullptr; }, 2min));
     const swim::CommandResult result = laptop.execute(SendCommand{"db", base::toBytes("x")});
     EXPECT_FALSE(result.ok);
     EXPECT_EQ(result.text.text(),
