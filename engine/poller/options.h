@@ -60,8 +60,9 @@ struct PollerOptions {
     /// Maximum indirect probe requests per second, per helper and in total.
     double linksPerHelper = 1;
     double linksPerSecond = 50;
-    /// Links that SampleLinks tests per second while no link fails.
-    double linkSamplesPerSecond = 1;
+    /// Maximum rate of the routine probes of SampleLinks. At one poll in five seconds, each poll
+    /// can then test all links of a node in a cluster of eight.
+    double linkSamplesPerSecond = 1.5;
     /// Replaces `linksPerHelper` for SampleLinks and ScanLinks, whose probes come in short bursts.
     double scanLinksPerHelper = 5;
     /// Returns true if the response shows a program whose nodes relay broadcasts. May be empty.

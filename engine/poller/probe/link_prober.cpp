@@ -30,6 +30,10 @@ void LinkProber::addProbe(const LinkNode& from, const LinkNode& to) {
     m_queue.push_back({from, to});
 }
 
+void LinkProber::addRoutineProbe(const LinkNode& from, const LinkNode& to) {
+    m_queue.push_back({.from = from, .to = to, .isRoutine = true});
+}
+
 void LinkProber::addRetest(const LinkNode& from, const LinkNode& to) {
     m_queue.push_back({from, to, /*isLastAttempt=*/true});
 }
@@ -51,6 +55,10 @@ void LinkProber::clear() {
 }
 
 base::Instant LinkProber::readyAt(const Attempt& attempt) const {
+    if (attempt.isRoutine) {
+        return std::max({attempt.notBefore, m_context.budget.availableAt(),
+                         m_context.probeLimiter.globalReadyAt()});
+    }
     return std::max(attempt.notBefore, m_context.probeLimiter.readyAt(
                                            m_context.budget.availableAt(), attempt.helper()));
 }
@@ -84,6 +92,10 @@ std::optional<base::Instant> LinkProber::deadline() const {
 }
 
 void LinkProber::start(base::Instant now, Attempt attempt) {
+    if (attempt.isRoutine && !m_context.pairing.followsPoll(now, attempt.from, attempt.to)) {
+        ++m_skippedCount;
+        return;
+    }
     const PairingPolicy::Decision decision = m_context.pairing.check(now, attempt.from, attempt.to);
     if (decision == PairingPolicy::Decision::Allowed) {
         attempt.pollDeadline.reset();
@@ -194,6 +206,7 @@ bool LinkProber::concludeAttempt(const Attempt& attempt, const Input& reply) {
     }
     m_queue.push_front(attempt);
     m_queue.front().isLastAttempt = true;
+    m_queue.front().isRoutine = false;
     return false;
 }
 

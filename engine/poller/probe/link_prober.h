@@ -31,6 +31,9 @@ public:
 
     /// Queues a probe from `from` to `to`.
     void addProbe(const LinkNode& from, const LinkNode& to);
+    /// Like addProbe(), for a probe that is sent only directly after a poll of `from`. The limit
+    /// per helper does not delay it.
+    void addRoutineProbe(const LinkNode& from, const LinkNode& to);
     /// Queues a probe that consists of the last attempt only.
     void addRetest(const LinkNode& from, const LinkNode& to);
     /// Queues a one-way test. Its result is a copy of `probed` with `oneWayDelivered` set. There is
@@ -63,6 +66,8 @@ private:
         /// While the attempt waits for a poll: the time of its next check, and the end of the wait.
         base::Instant notBefore = base::Instant::min();
         std::optional<base::Instant> pollDeadline = {};
+        /// True for the first attempt of a routine probe.
+        bool isRoutine = false;
 
         const base::Endpoint& helper() const { return probed ? to.address : from.address; }
     };

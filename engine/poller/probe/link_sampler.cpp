@@ -4,7 +4,6 @@
 #include <cstdint>
 
 #include "engine/poller/limits.h"
-#include "engine/poller/probe/link_round.h"
 
 namespace swimscope::poller {
 
@@ -12,10 +11,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The first samples are taken faster, so that a short run covers all links of 8 nodes, or all
+/// Maximum number of routine probes after one poll.
+constexpr std::size_t kLinksPerPoll = 7;
+/// The first probes need no allowance, so that a short run covers all links of 8 nodes, or all
 /// nodes of a cluster of 56.
-constexpr std::size_t kFirstPassLinks = 56;
-constexpr base::Duration kFirstPassInterval = 50ms;
+constexpr std::size_t kFirstPassHelpers = 8;
+constexpr std::size_t kFirstPassLinks = kFirstPassHelpers * kLinksPerPoll;
 constexpr std::size_t kReferenceNodes = 20;
 /// Scans that start within this time of the first one belong to the same incident.
 constexpr base::Duration kIncidentTime = 10s;
@@ -44,6 +45,21 @@ std::uint64_t scrambleName(std::string_view name) {
 
 }  // namespace
 
+void LinkSampler::Allowance::accrue(base::Instant now, double perSecond, std::size_t limit) {
+    probes =
+        std::min(probes + perSecond * base::toSeconds(now - updatedAt), static_cast<double>(limit));
+    updatedAt = now;
+}
+
+LinkSampler::LinkSampler(PollerContext& context) : Activity(context) {
+    context.onListAdopted = [this, &context](const MemberView& view) {
+        if (m_isSampling) {
+            sampleLinksOf(context.now(), view.observer);
+            m_prober.advance(context.now());
+        }
+    };
+}
+
 bool LinkSampler::handleCommand(base::Instant now, PollerCommandId id,
                                 const PollerCommand& command) {
     if (const auto* request = std::get_if<ScanLinks>(&command)) {
@@ -52,12 +68,12 @@ bool LinkSampler::handleCommand(base::Instant now, PollerCommandId id,
                                   base::phrase("Probing the links of {0}", request->node));
     } else if (const auto* sample = std::get_if<SampleLinks>(&command)) {
         if (sample->isEnabled) {
-            m_nextSample = m_nextSample.value_or(now);
+            startSampling(now);
         } else if (m_failures.empty()) {
             stop(now);
         } else {
             // The retests continue, because a finding about a link ends without them.
-            m_nextSample.reset();
+            m_isSampling = false;
         }
         context().completeCommand(id, /*ok=*/true,
                                   sample->isEnabled ? base::phrase("Link sampling started")
@@ -70,7 +86,7 @@ bool LinkSampler::handleCommand(base::Instant now, PollerCommandId id,
 }
 
 void LinkSampler::stop(base::Instant) {
-    m_nextSample.reset();
+    m_isSampling = false;
     m_prober.clear();
     m_failures.clear();
     m_scans = {};
@@ -109,24 +125,69 @@ void LinkSampler::updateNodes() {
     for (const auto& entry : order) {
         m_nodes.emplace_back(entry.second);
     }
+    std::erase_if(m_helpers, [&known](const auto& entry) { return !known.find(entry.first); });
     std::erase_if(m_failures, [&known](const auto& entry) {
         return !known.find(entry.first.first) || !known.find(entry.first.second);
     });
 }
 
-void LinkSampler::sampleNextLink(base::Instant now) {
+void LinkSampler::startSampling(base::Instant now) {
+    if (m_isSampling) {
+        return;
+    }
+    m_isSampling = true;
+    if (m_helpers.empty()) {
+        m_unused = {static_cast<double>(kFirstPassLinks), now};
+    }
     updateNodes();
-    const std::size_t links = countLinks(m_nodes.size());
-    // A queue that the traffic budget has blocked must not grow.
-    if (links > 0 && m_prober.queuedCount() < kReferenceNodes) {
-        const auto [from, to] = selectLink(m_nodes.size(), m_position++ % links);
-        if (const auto ends = resolve({m_nodes[from], m_nodes[to]})) {
-            m_prober.addProbe(ends->first, ends->second);
+    const KnownMembers& known = context().knownMembers;
+    std::size_t helperCount = 0;
+    for (std::size_t i = 0; i < m_nodes.size() && helperCount < kFirstPassHelpers; ++i) {
+        const std::string name = m_nodes[i];
+        const MemberViewRef view = known.findView(name);
+        // A node without a list is about to be polled, or is one of many.
+        if (!view) {
+            continue;
+        }
+        ++helperCount;
+        // The other half of the delay is left for the queue.
+        if (now - view->receivedAt < PairingPolicy::kMaxRoutineDelay / 2) {
+            sampleLinksOf(now, name);
+        } else if (const KnownMember* member = known.find(name)) {
+            context().pairing.requestPoll(now, {name, member->address()});
         }
     }
-    const bool isFirstPass = m_position < std::min(links, kFirstPassLinks);
-    m_nextSample = now + (isFirstPass ? kFirstPassInterval
-                                      : intervalForRate(context().options.linkSamplesPerSecond));
+}
+
+void LinkSampler::sampleLinksOf(base::Instant now, const std::string& name) {
+    updateNodes();
+    // A queue that the traffic budget has blocked must not grow.
+    if (m_nodes.size() < 2 || !context().knownMembers.find(name) ||
+        m_prober.queuedCount() >= kFirstPassLinks) {
+        return;
+    }
+    const double rate = context().options.linkSamplesPerSecond;
+    m_unused.accrue(now, rate, kFirstPassLinks);
+    const bool isNew = !m_helpers.contains(name);
+    if (isNew && m_unused.probes < 1) {
+        return;
+    }
+    Helper& helper = m_helpers[name];
+    if (isNew) {
+        helper = {m_unused, m_position};
+    }
+    helper.allowance.accrue(now, rate / static_cast<double>(m_nodes.size()), kLinksPerPoll);
+    for (std::size_t tried = 0; tried < m_nodes.size() && helper.allowance.probes >= 1; ++tried) {
+        const auto ends = resolve({name, m_nodes[helper.position++ % m_nodes.size()]});
+        if (ends && context().pairing.followsPoll(now, ends->first, ends->second)) {
+            m_prober.addRoutineProbe(ends->first, ends->second);
+            helper.allowance.probes -= 1;
+            m_unused.probes = std::max(m_unused.probes - 1, 0.0);
+        }
+    }
+    if (isNew) {
+        m_position = helper.position;
+    }
 }
 
 void LinkSampler::retestNextFailure(base::Instant now) {
@@ -230,9 +291,6 @@ void LinkSampler::checkRtt(base::Instant now, const LinkProbed& probed) {
 }
 
 void LinkSampler::expire(base::Instant now) {
-    if (m_nextSample && now >= *m_nextSample) {
-        sampleNextLink(now);
-    }
     if (!m_failures.empty() && now >= m_nextRetest) {
         retestNextFailure(now);
     }
@@ -251,7 +309,7 @@ void LinkSampler::expire(base::Instant now) {
 }
 
 std::optional<base::Instant> LinkSampler::deadline() const {
-    const auto next = earlierOf(m_nextSample, m_prober.deadline());
+    const auto next = m_prober.deadline();
     return m_failures.empty() ? next : earlierOf(next, m_nextRetest);
 }
 

@@ -13,14 +13,16 @@
 
 namespace swimscope::poller {
 
-/// Tests the links between nodes continuously, rotating over the ordered pairs.
+/// Tests the links between nodes continuously. A routine probe must directly follow a poll of its
+/// helper, so each poll starts a few probes, which rotate over the helper's peers. The sampler
+/// needs no polls of its own, except for its first pass.
 ///
 /// A failed link is retested until it works. It also starts a scan of both nodes: the probes
 /// between a node and the reference nodes, in both directions. In a small cluster, all nodes are
 /// reference nodes, so a scan covers the node's row and column of the link matrix.
 class LinkSampler final : public Activity {
 public:
-    using Activity::Activity;
+    explicit LinkSampler(PollerContext& context);
 
     bool handleCommand(base::Instant now, PollerCommandId id,
                        const PollerCommand& command) override;
@@ -36,6 +38,18 @@ private:
         base::Instant retestAt{};
         std::size_t count = 0;
     };
+    /// A number of routine probes that may be sent. It grows with time.
+    struct Allowance {
+        double probes = 0;
+        base::Instant updatedAt{};
+
+        void accrue(base::Instant now, double perSecond, std::size_t limit);
+    };
+    struct Helper {
+        Allowance allowance;
+        /// The position of its next target in `m_nodes`.
+        std::size_t position = 0;
+    };
     /// The scans that belong to one incident. They probe each link once.
     struct Scans {
         base::Instant until = base::Instant::min();
@@ -45,7 +59,9 @@ private:
     /// Returns both ends of the link, or nullopt if it must not be probed.
     std::optional<std::pair<LinkNode, LinkNode>> resolve(const Link& link) const;
     void updateNodes();
-    void sampleNextLink(base::Instant now);
+    void startSampling(base::Instant now);
+    /// Queues the routine probes that follow a poll of the node `name`.
+    void sampleLinksOf(base::Instant now, const std::string& name);
     void retestNextFailure(base::Instant now);
     void scan(base::Instant now, const std::string& node);
     void handleFailure(base::Instant now, LinkProbed& probed);
@@ -55,9 +71,12 @@ private:
 
     LinkProber m_prober{context(), context().options.scanLinksPerHelper,
                         [this](base::Instant now) { expire(now); }};
-    /// Empty while sampling is off.
-    std::optional<base::Instant> m_nextSample;
-    /// Number of samples taken. It selects the next pair.
+    bool m_isSampling = false;
+    /// A helper starts with what the other helpers have left of this allowance. It then has an
+    /// equal share of the rate, so that the order of the polls favors no node.
+    Allowance m_unused;
+    std::map<std::string, Helper> m_helpers;
+    /// Where the next new helper starts, so that the first pass reaches different targets.
     std::size_t m_position = 0;
     /// Names of the pingable nodes in a random but stable order, and the KnownMembers::revision()
     /// that they reflect. The order makes a link between any two groups come up early.

@@ -1,6 +1,7 @@
 #include "engine/poller/probe/pairing_policy.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/poller/activity.h"
 
@@ -38,16 +39,41 @@ Listing findListing(const MemberView& view, const LinkNode& node, std::uint16_t 
 PairingPolicy::Decision PairingPolicy::check(base::Instant now, const LinkNode& a,
                                              const LinkNode& b) {
     const auto connectedAt = findConnectionTime(a, b);
-    if (!connectedAt || isAlone(a) || isAlone(b)) {
+    if (!connectedAt || isApart(a) || isApart(b)) {
         return Decision::Refused;
     }
     const bool isTooOld = now - *connectedAt >= kMaxListAge;
     const base::Instant currentAt = *connectedAt - kLeaveSpreadTime;
     if (isTooOld || hasLeftSince(a, currentAt) || hasLeftSince(b, currentAt)) {
-        requestPoll(now, a, b);
+        requestPollOfEither(now, a, b);
         return Decision::NeedsPoll;
     }
     return Decision::Allowed;
+}
+
+bool PairingPolicy::followsPoll(base::Instant now, const LinkNode& helper,
+                                const LinkNode& target) const {
+    const MemberViewRef own = m_context.knownMembers.findView(helper.name);
+    if (!own || now - own->receivedAt > kMaxRoutineDelay) {
+        return false;
+    }
+    return findListing(*own, target, m_context.options.defaultPort) == Listing::Live &&
+           own->find(target.name)->state == wire::NodeState::Alive;
+}
+
+void PairingPolicy::requestPoll(base::Instant now, LinkNode node) {
+    m_pollRequestedAt = now;
+    m_lastPolledName = node.name;
+    m_pollRequests.push_back(std::move(node));
+}
+
+std::optional<LinkNode> PairingPolicy::takePollRequest() {
+    if (m_pollRequests.empty()) {
+        return std::nullopt;
+    }
+    LinkNode node = std::move(m_pollRequests.front());
+    m_pollRequests.pop_front();
+    return node;
 }
 
 void PairingPolicy::handleLeave(base::Instant now, std::string_view name) {
@@ -63,7 +89,7 @@ void PairingPolicy::handleLeave(base::Instant now, std::string_view name) {
 }
 
 std::optional<base::Instant> PairingPolicy::deadline() const {
-    if (!m_pollRequest) {
+    if (m_pollRequests.empty()) {
         return std::nullopt;
     }
     // The request can arise in Poller::expire(), after which no deadline may be due.
@@ -90,7 +116,10 @@ std::optional<base::Instant> PairingPolicy::findConnectionTime(const LinkNode& a
     return isConnected ? std::optional(decidedAt) : std::nullopt;
 }
 
-bool PairingPolicy::isAlone(const LinkNode& node) const {
+bool PairingPolicy::isApart(const LinkNode& node) const {
+    if (m_context.boundary.isOutside(node.address)) {
+        return true;
+    }
     const MemberViewRef own = m_context.knownMembers.findView(node.name);
     return own && !own->partial && own->rows.size() < 2;
 }
@@ -100,7 +129,7 @@ bool PairingPolicy::hasLeftSince(const LinkNode& node, base::Instant time) const
     return leave != m_leaves.end() && leave->second >= time;
 }
 
-void PairingPolicy::requestPoll(base::Instant now, const LinkNode& a, const LinkNode& b) {
+void PairingPolicy::requestPollOfEither(base::Instant now, const LinkNode& a, const LinkNode& b) {
     const base::Duration interval =
         std::max(kMinPairingPollInterval,
                  kPairingRateDivisor * m_context.budget.cost(m_context.bytesPerFetch));
@@ -110,9 +139,7 @@ void PairingPolicy::requestPoll(base::Instant now, const LinkNode& a, const Link
     // A poll can fail or decide nothing, so consecutive requests go to different nodes.
     const bool isUseless = a.name == m_lastPolledName || a.address == m_context.localNode.address ||
                            hasLeftSince(a, now - kMaxListAge);
-    m_pollRequest = isUseless ? b : a;
-    m_pollRequestedAt = now;
-    m_lastPolledName = m_pollRequest->name;
+    requestPoll(now, isUseless ? b : a);
 }
 
 }  // namespace swimscope::poller

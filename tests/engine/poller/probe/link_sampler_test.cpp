@@ -1,6 +1,7 @@
 #include "engine/poller/probe/link_sampler.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -17,6 +18,12 @@ struct SampledCluster : test::PolledCluster {
     explicit SampledCluster(std::uint32_t size) : PolledCluster(test::convergedCluster(size)) {
         run(FetchMembers{addressOf(sim::HostId{1})});
     }
+    /// Polls one node every five seconds, after a first round that polls all nodes.
+    void startPolling() {
+        command(PollCluster{.seeds = {addressOf(sim::HostId{1})},
+                            .interval = 5s,
+                            .coverage = PollCluster::Coverage::FullThenSampled});
+    }
     std::size_t countTestedLinks() const {
         std::set<std::pair<std::string, std::string>> links;
         for (const LinkProbed& link : all<LinkProbed>()) {
@@ -31,15 +38,55 @@ struct SampledCluster : test::PolledCluster {
 
 TEST(LinkSampler, CoversSmallClusterQuicklyAndThenSlowsDown) {
     SampledCluster polled(6);
+    polled.startPolling();
     polled.command(SampleLinks{});
     polled.cluster.runFor(3s);
     EXPECT_EQ(polled.countTestedLinks(), 30u);
-    const std::size_t first = polled.all<LinkProbed>().size();
-    polled.cluster.runFor(20s);
-    EXPECT_EQ(polled.all<LinkProbed>().size(), first + 20);
+    polled.cluster.runFor(30s);
+    polled.eventLog.clear();
+    polled.cluster.runFor(100s);
+    EXPECT_EQ(polled.countTestedLinks(), 30u);
+    EXPECT_NEAR(static_cast<double>(polled.all<LinkProbed>().size()), 100, 15);
     polled.command(StopPolling{});
+    polled.eventLog.clear();
     polled.cluster.runFor(10s);
-    EXPECT_EQ(polled.all<LinkProbed>().size(), first + 20);
+    EXPECT_EQ(polled.all<LinkProbed>().size(), 0u);
+}
+
+TEST(LinkSampler, FirstPassPollsTheNodesWhoseListsAreOld) {
+    SampledCluster polled(6);
+    polled.run(PollCluster{{polled.addressOf(1)}});
+    polled.cluster.runFor(10s);
+    polled.eventLog.clear();
+    polled.command(SampleLinks{});
+    polled.cluster.runFor(60s);
+    EXPECT_EQ(polled.all<FetchSucceeded>().size(), 6u);
+    EXPECT_EQ(polled.all<LinkProbed>().size(), 30u);
+    EXPECT_EQ(polled.countTestedLinks(), 30u);
+}
+
+TEST(LinkSampler, RoutineProbesDirectlyFollowThePollsAndAddNone) {
+    for (const std::uint32_t size : {3u, 20u, 100u}) {
+        SCOPED_TRACE(size);
+        SampledCluster polled(size);
+        polled.startPolling();
+        polled.command(SampleLinks{});
+        polled.cluster.runFor(30s);
+        polled.eventLog.clear();
+        polled.cluster.runFor(200s);
+        std::map<std::string, base::Instant> polledAt;
+        for (const auto& [when, event] : polled.eventLog) {
+            const auto* link = std::get_if<LinkProbed>(&event);
+            if (const auto* fetched = std::get_if<FetchSucceeded>(&event)) {
+                polledAt[fetched->view->observer] = when;
+            } else if (link != nullptr && !polledAt.empty()) {
+                EXPECT_LT(when - polledAt[link->from], 200ms);
+            }
+        }
+        EXPECT_LE(polled.all<FetchSucceeded>().size(), 45u);
+        EXPECT_GE(polled.all<LinkProbed>().size(), size == 3 ? 70u : 240u);
+        EXPECT_LE(polled.all<LinkProbed>().size(), 310u);
+    }
 }
 
 TEST(LinkSampler, ScanCoversRowAndColumnOnce) {
@@ -63,9 +110,10 @@ TEST(LinkSampler, FailureScansBothNodesAndIsRetested) {
 TEST(LinkSampler, NackForDeadNodeIsInconclusive) {
     SampledCluster polled(4);
     ASSERT_TRUE(polled.cluster.apply(sim::Kill{3}));
+    polled.startPolling();
     polled.command(SampleLinks{});
     polled.cluster.runFor(20s);
-    EXPECT_EQ(polled.countTestedLinks(), 12u);
+    EXPECT_EQ(polled.countTestedLinks(), 9u);
     EXPECT_EQ(polled.countFailures(), 0);
 }
 
@@ -81,6 +129,7 @@ TEST(LinkSampler, PollsOneNodeInsteadOfUsingAnOldList) {
 
 TEST(LinkSampler, StopsPairingANodeAfterItsLeaveMessage) {
     SampledCluster polled(6);
+    polled.startPolling();
     polled.command(SampleGossip{});
     polled.command(SampleLinks{});
     polled.cluster.sendCommand(3, swim::Leave{});
