@@ -260,6 +260,8 @@ TEST_P(ImmediateMove, ProbesDoNotMergeTheClusters) {
     base::Random random(GetParam());
     laptop.settings.pollInterval = std::chrono::seconds(GetParam() % 4 < 2 ? 5 : 25);
     observe();
+    // The announcements would look like a lasting fault, whose probes do not wait for a poll.
+    laptop.host.apply(diagnosis::RuleDisabled{diagnosis::CauseCode::Flapping});
     repeat(300ms, [this] { pickRunning()->submit(swim::UpdateNode{}); });
     for (int move = 0; move < 8; ++move) {
         run(1min + std::chrono::milliseconds(random.nextBelow(30'000)));
