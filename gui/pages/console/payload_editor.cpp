@@ -213,7 +213,7 @@ void PayloadEditor::setExpanded(bool isExpanded) {
 }
 
 bool PayloadEditor::isDocument() const {
-    return m_isExpanded && m_text->blockCount() > 1;
+    return m_view == File || (m_isExpanded && m_text->blockCount() > 1);
 }
 
 bool PayloadEditor::isGuess() const {
