@@ -209,9 +209,9 @@ constexpr CliWording kCliWordings[] = {
      "The program may send requests to the local node's name, because all its nodes are named by "
      "an address such as {0}. Set the name with --name."},
     {"Other hosts could reach {0}, which has a loopback address, because the local node listens on "
-     "all interfaces and relays gossip.",
+     "a network address and relays gossip.",
      "Other hosts could reach {0}, which has a loopback address, because the local node listens on "
-     "all interfaces and relays gossip. Set --bind to a loopback address."},
+     "a network address and relays gossip. Set --bind to a loopback address."},
     {"The seeds belong to different clusters, and joining would merge them permanently.",
      "The seeds belong to different clusters, and joining would merge them permanently. Add "
      "--merge to allow that."},

@@ -52,6 +52,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/poller/member_view.h", "engine/poller/event.h",
                "engine/capture/packet.h", "engine/capture/packet_description.h",
                "engine/capture/packet_kind.h", "engine/capture/file/capture_step.h",
+               "engine/recording/cluster_nodes.h",
                "engine/recording/summary.h", "engine/recording/timeline/incident_bands.h",
                "engine/recording/timeline/lane_layout.h",
                "engine/recording/timeline/leader_periods.h",

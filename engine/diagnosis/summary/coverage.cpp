@@ -395,8 +395,13 @@ std::size_t countFailedPolls(const ClusterStatus& status, const ObservationStore
     if (status.isForwarded) {
         return 0;
     }
-    return countAliveNodes(status, store,
-                           [](const Reachability& reach) { return reach.isFetchFailing(); });
+    // A Swimscope node in a program's cluster answers only the polls of members.
+    return static_cast<std::size_t>(
+        std::ranges::count_if(store.reachability.all(), [&status](const auto& entry) {
+            const MemberStatus* member =
+                entry.second.isFetchFailing() ? status.find(entry.first) : nullptr;
+            return member && member->verdict() == Verdict::Alive && !member->isSwimscopeNode();
+        }));
 }
 
 }  // namespace swimscope::diagnosis
