@@ -226,6 +226,11 @@ constexpr CliWording kCliWordings[] = {
      "and direct clients to it. To use the tag anyway, add --allow-server-tags."},
     {"Cannot change the metadata without confirmation. {0}",
      "Cannot change the metadata without --yes. {0}", kConsole},
+    {"approval is required, because the node at {0} lists none of its former peers and may belong "
+     "to another cluster",
+     "the node at {0} lists none of its former peers and may belong to another cluster. Check the "
+     "nodes, run \"approve\", and send the message again",
+     kConsole},
     // A node that runs as a service has no input.
     {"Swimscope is observing until the risks are accepted.",
      "Swimscope is observing. To join despite these risks, run \"accept\" or start with --force.",

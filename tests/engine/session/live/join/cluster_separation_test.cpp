@@ -495,6 +495,8 @@ TEST(SerfRejoin, AdviceNamesAnAgentInsteadOfTheLocalNode) {
     Laptop& laptop = world.laptop;
     world.startRange(1, 4, 'a');
     world.start(5, 'b');
+    // Only entered addresses are compared with each other.
+    laptop.settings.seeds.push_back(ClusterAgent::addressOf(2).toString());
     laptop.start();
     ASSERT_TRUE(world.awaitLaptopInA());
     world.find(1)->leave();
