@@ -243,10 +243,10 @@
     <context>
         <name>SavedMessageMenu</name>
         <message numerus="yes">
-            <source>%n damaged file(s)…</source>
+            <source>%n unreadable file(s)…</source>
             <translation>
-                <numerusform>%n damaged file…</numerusform>
-                <numerusform>%n damaged files…</numerusform>
+                <numerusform>%n unreadable file…</numerusform>
+                <numerusform>%n unreadable files…</numerusform>
             </translation>
         </message>
     </context>
@@ -257,6 +257,16 @@
             <translation>
                 <numerusform>%n node</numerusform>
                 <numerusform>%n nodes</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>NewClusterDialog</name>
+        <message numerus="yes">
+            <source>and %n more</source>
+            <translation>
+                <numerusform>and %n more</numerusform>
+                <numerusform>and %n more</numerusform>
             </translation>
         </message>
     </context>

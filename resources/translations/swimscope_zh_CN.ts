@@ -8834,10 +8834,6 @@
             <translation>该程序可能无法解析本地节点的元数据：其他节点使用 JSON 对象，而该元数据不是有效的 JSON 对象。</translation>
         </message>
         <message>
-            <source>Other hosts could reach {0}, which has a loopback address, because the local node listens on all interfaces and relays gossip.</source>
-            <translation>{0} 使用回环地址，但本地节点监听所有网络接口并转发 gossip，其他主机可能因此访问到它。</translation>
-        </message>
-        <message>
             <source>Nodes stopped within seconds of the local node&apos;s last join or edit, and may crash again.</source>
             <translation>本地节点上次加入或修改后的几秒内有节点停止运行，这些节点可能再次崩溃。</translation>
         </message>
@@ -10231,6 +10227,110 @@
             <source>{0} {1}.</source>
             <translation>{0}{1}。</translation>
         </message>
+        <message>
+            <source>These lists differ only in order.</source>
+            <translation>这两个列表仅顺序不同。</translation>
+        </message>
+        <message>
+            <source>The entries that both lists have are in another order.</source>
+            <translation>两个列表共有的条目顺序不同。</translation>
+        </message>
+        <message>
+            <source>Invalid spelling at {0}: expected &quot;{1}(&quot; in ASCII, without spaces</source>
+            <translation>写法无效（{0}）：应为“{1}(”，使用半角字符且不含空格</translation>
+        </message>
+        <message>
+            <source>Invalid payload: {0}(…) is only a field. Put it inside a format such as json([…]), or write the bytes as text(&quot;…&quot;) or hex(&quot;…&quot;)</source>
+            <translation>载荷无效：{0}(…) 只能作为字段。请将其放入 json([…]) 等格式中，或将字节写作 text(&quot;…&quot;) 或 hex(&quot;…&quot;)</translation>
+        </message>
+        <message>
+            <source>Invalid encoding: expected the notation in UTF-8, not UTF-16 or UTF-32</source>
+            <translation>编码无效：载荷表示法应使用 UTF-8，而不是 UTF-16 或 UTF-32</translation>
+        </message>
+        <message>
+            <source>{0}. To send the input unchanged, select the text format</source>
+            <translation>{0}。如需原样发送，请选择文本格式</translation>
+        </message>
+        <message>
+            <source>Usage: approve</source>
+            <translation>用法：approve</translation>
+        </message>
+        <message>
+            <source>Allow messages after a warning that the nodes may be another cluster.</source>
+            <translation>在出现节点可能属于另一个集群的警告后，允许发送消息。</translation>
+        </message>
+        <message>
+            <source>Missing servers: {0}</source>
+            <translation>失联的服务器：{0}</translation>
+        </message>
+        <message>
+            <source>More than a third of the nodes are gone: {0} of {1}</source>
+            <translation>超过三分之一的节点消失：{1} 个中有 {0} 个</translation>
+        </message>
+        <message>
+            <source>Gone while not observed: {0}</source>
+            <translation>在未观察期间消失：{0}</translation>
+        </message>
+        <message>
+            <source>Alive when last observed. The member lists no longer show whether a leave or a failure followed.</source>
+            <translation>上次观察时仍存活。成员表已无法显示其后是主动离开还是发生故障。</translation>
+        </message>
+        <message>
+            <source>Check whether {0} should be running.</source>
+            <translation>检查 {0} 是否应当运行。</translation>
+        </message>
+        <message>
+            <source>gone while not observed</source>
+            <translation>在未观察期间消失</translation>
+        </message>
+        <message>
+            <source>{0}, gone while not observed</source>
+            <translation>在未观察期间消失的 {0}</translation>
+        </message>
+        <message>
+            <source>Application state: {0} versions on {1} nodes, which differ only in the order of lists</source>
+            <translation>应用状态：{1} 个节点上有 {0} 个版本，仅列表顺序不同</translation>
+        </message>
+        <message>
+            <source>the script is empty: expected a statement such as &quot;nodes 5&quot;</source>
+            <translation>脚本为空：应至少有一条语句，例如“nodes 5”</translation>
+        </message>
+        <message>
+            <source>this Swimscope node answers polls only from members of its cluster</source>
+            <translation>此 Swimscope 节点只响应其集群成员的轮询</translation>
+        </message>
+        <message>
+            <source>this Swimscope node admits no new node; join through another node</source>
+            <translation>此 Swimscope 节点不接纳新节点；请通过其他节点加入</translation>
+        </message>
+        <message>
+            <source>Other hosts could reach {0}, which has a loopback address, because the local node listens on a network address and relays gossip.</source>
+            <translation>{0} 使用回环地址，但本地节点监听网络地址并转发 gossip，其他主机可能因此访问到它。</translation>
+        </message>
+        <message>
+            <source>This may be another cluster, because at least half of its nodes are new to this session.</source>
+            <translation>这可能是另一个集群，因为其中至少一半的节点是本次会话中未见过的。</translation>
+        </message>
+        <message>
+            <source>{0}, the last address of {1}, now belongs to another cluster. Swimscope ignores the nodes of that cluster.</source>
+            <translation>{1} 最后使用的地址 {0} 现在属于另一个集群。Swimscope 会忽略该集群的节点。</translation>
+        </message>
+        <message>
+            <source>The node at {0} lists none of its former peers. Swimscope now shows the nodes that it lists, which may be another cluster, and asks before it sends a message.</source>
+            <translation>位于 {0} 的节点未列出任何原有的对等节点。Swimscope 现在显示它列出的节点（可能是另一个集群），并会在发送消息前询问。</translation>
+        </message>
+        <message>
+            <source>approval is required, because the node at {0} lists none of its former peers and may belong to another cluster</source>
+            <translation>需要批准，因为位于 {0} 的节点未列出任何原有的对等节点，可能属于另一个集群</translation>
+        </message>
+        <message>
+            <source>Not alive in the local node&apos;s member list</source>
+            <translation>在本地节点的成员表中不是存活状态</translation>
+        </message>
+        <message>
+            <source>user message rejected: only a member can send one that is relayed</source>
+            <translation>已拒绝用户消息：只有成员才能发送会被转发的消息</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10713,6 +10813,14 @@
         <message>
             <source>Options</source>
             <translation>选项</translation>
+        </message>
+        <message>
+            <source>Use them here</source>
+            <translation>在此使用</translation>
+        </message>
+        <message>
+            <source>The saved recipients (%1) were not restored, because this may be another cluster.</source>
+            <translation>未恢复已保存的接收方（%1），因为这可能是另一个集群。</translation>
         </message>
     </context>
     <context>
@@ -11906,6 +12014,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Test</source>
             <translation>测试</translation>
+        </message>
+        <message>
+            <source>The listed nodes may no longer be %1. Send the message anyway?</source>
+            <translation>列出的节点可能已不再是 %1。仍要发送消息吗？</translation>
+        </message>
+        <message>
+            <source>A node now lists none of its former peers. Either all nodes were replaced, or its address has passed to another cluster. Check the nodes first, because the message cannot be recalled.</source>
+            <translation>有一个节点不再列出任何原有的对等节点。可能是所有节点都已被替换，也可能是其地址已被另一个集群使用。消息无法撤回，请先检查这些节点。</translation>
         </message>
     </context>
     <context>
@@ -13456,24 +13572,12 @@ Samples: %4 (latest %5 ago)</source>
             <translation>所有文件 (*)</translation>
         </message>
         <message>
-            <source>not a regular file</source>
-            <translation>不是普通文件</translation>
-        </message>
-        <message>
-            <source>the file is too large</source>
-            <translation>文件过大</translation>
-        </message>
-        <message>
             <source>File: %1</source>
             <translation>文件：%1</translation>
         </message>
         <message>
             <source>Save the payload to a file, and select the format “File…”.</source>
             <translation>请将载荷保存为文件，然后选择“文件…”格式。</translation>
-        </message>
-        <message>
-            <source>Cannot read %1: %2</source>
-            <translation>无法读取 %1：%2</translation>
         </message>
         <message>
             <source>Encoding</source>
@@ -13490,6 +13594,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Send as text</source>
             <translation>以文本发送</translation>
+        </message>
+        <message>
+            <source>Send the bytes of the file unchanged</source>
+            <translation>原样发送文件的字节</translation>
+        </message>
+        <message>
+            <source>File: %1, encoded as %2</source>
+            <translation>文件：%1，编码为 %2</translation>
         </message>
     </context>
     <context>
@@ -15175,8 +15287,8 @@ Samples: %4 (latest %5 ago)</source>
             <translation>集群中的另一个节点已使用此名称。</translation>
         </message>
         <message>
-            <source>Listen on all interfaces anyway</source>
-            <translation>仍然监听所有网络接口</translation>
+            <source>Listen on a network address anyway</source>
+            <translation>仍然监听网络地址</translation>
         </message>
     </context>
     <context>
@@ -16330,10 +16442,6 @@ links down</source>
             <translation>启动新集群</translation>
         </message>
         <message>
-            <source>Swimscope runs the first node, without encryption. Other nodes can join it at any address of this host.</source>
-            <translation>Swimscope 将运行第一个节点（不加密）。其他节点可通过本机的任一地址加入。</translation>
-        </message>
-        <message>
             <source>Its metadata is swimscope=%1, which can crash a program that expects another format. To set the metadata, select Join in the connection options and leave the address empty.</source>
             <translation>该节点的元数据为 swimscope=%1，期望其他格式的程序可能因此崩溃。如需设置元数据，请在连接选项中选择“加入”，并将地址留空。</translation>
         </message>
@@ -16356,6 +16464,20 @@ links down</source>
         <message>
             <source>Invalid port: expected a number from 1 to 65535</source>
             <translation>端口无效：应为 1 到 65535 之间的数字</translation>
+        </message>
+        <message numerus="yes">
+            <source>and %n more</source>
+            <translation>
+                <numerusform>另有 %n 个</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Swimscope runs the first node, without encryption. Any host that reaches one of its addresses can join it.</source>
+            <translation>Swimscope 将运行第一个节点（不加密）。任何能访问其任一地址的主机都可以加入。</translation>
+        </message>
+        <message>
+            <source>Listens on</source>
+            <translation>监听地址</translation>
         </message>
     </context>
     <context>
@@ -17105,12 +17227,6 @@ links down</source>
             <source>This cluster does not accept the message&apos;s delivery method</source>
             <translation>此集群不接受该消息的发送方式</translation>
         </message>
-        <message numerus="yes">
-            <source>%n damaged file(s)…</source>
-            <translation>
-                <numerusform>%n 个文件已损坏…</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Cannot read saved messages</source>
             <translation>无法读取已保存的消息</translation>
@@ -17179,6 +17295,16 @@ links down</source>
             <source>Save</source>
             <translation>保存</translation>
         </message>
+        <message numerus="yes">
+            <source>%n unreadable file(s)…</source>
+            <translation>
+                <numerusform>%n 个文件无法读取…</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>These files are damaged or from a newer Swimscope:</source>
+            <translation>以下文件已损坏，或来自更新版本的 Swimscope：</translation>
+        </message>
     </context>
     <context>
         <name>SavedMessages</name>
@@ -17199,10 +17325,6 @@ links down</source>
             <translation>名称无效：应为 1 到 %1 个字符。</translation>
         </message>
         <message>
-            <source>The file %1 of this name is damaged. Choose another name, or remove the file.</source>
-            <translation>此名称对应的文件 %1 已损坏。请选择其他名称，或删除该文件。</translation>
-        </message>
-        <message>
             <source>The message no longer exists.</source>
             <translation>该消息已不存在。</translation>
         </message>
@@ -17213,6 +17335,14 @@ links down</source>
         <message>
             <source>Cannot delete %1: %2</source>
             <translation>无法删除 %1：%2</translation>
+        </message>
+        <message>
+            <source>The file %1 of this name is damaged or from a newer Swimscope. Choose another name, or remove the file.</source>
+            <translation>此名称对应的文件 %1 已损坏，或来自更新版本的 Swimscope。请选择其他名称，或删除该文件。</translation>
+        </message>
+        <message>
+            <source>The names of the cluster&apos;s nodes are too long. Remove the recipients.</source>
+            <translation>集群节点的名称过长。请移除接收方。</translation>
         </message>
     </context>
     <context>
@@ -17317,6 +17447,21 @@ links down</source>
         <message>
             <source>Stop capture</source>
             <translation>停止抓包</translation>
+        </message>
+    </context>
+    <context>
+        <name>PayloadFile</name>
+        <message>
+            <source>Cannot read %1: %2</source>
+            <translation>无法读取 %1：%2</translation>
+        </message>
+        <message>
+            <source>not a regular file</source>
+            <translation>不是普通文件</translation>
+        </message>
+        <message>
+            <source>the file is too large</source>
+            <translation>文件过大</translation>
         </message>
     </context>
 </TS>
