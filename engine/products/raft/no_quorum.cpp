@@ -11,56 +11,48 @@ bool isIncompleteSite(const Site& site) {
     return site.lost.empty() && site.untagged.empty() && site.responding.size() < site.expect;
 }
 
-/// Returns the servers or Raft addresses whose return can restore the quorum.
-std::vector<std::string> listSilentServers(const Site& site) {
-    if (site.api && !site.api->silentPeers.empty()) {
-        return site.api->silentPeers;
-    }
-    // A server that has left may no longer be a Raft peer.
-    if (site.failed.empty() && 2 * site.responding.size() <= site.size()) {
-        return site.lost;
-    }
-    return site.failed;
-}
-
-/// Returns true if the silent servers that may still be running are a majority, so that this host
-/// may be on the minority side of a partition.
-bool mayHaveQuorumElsewhere(const ClusterSnapshot& snapshot, const Site& site,
-                            const std::vector<std::string>& silent) {
-    const auto mayBeRunning = [&snapshot](const std::string& name) {
-        const diagnosis::Reachability* reach = snapshot.reachability().find(name);
-        return !reach || !reach->isConnectionRefused();
-    };
-    return 2 * static_cast<std::size_t>(std::ranges::count_if(silent, mayBeRunning)) > site.size();
-}
-
-Phrase describeQuorumLoss(const ClusterSnapshot& snapshot, const Site& site) {
+Phrase describeQuorumLoss(const Site& site) {
     const std::string_view product = site.traits().name;
     if (site.hasNeverElected) {
         return phrase("No quorum in {0}: {1} has never elected a leader", site.name, product);
     }
-    const bool doesMajorityRespond = 2 * site.responding.size() > site.size();
-    if (!doesMajorityRespond && mayHaveQuorumElsewhere(snapshot, site, listSilentServers(site))) {
+    if (site.mayHaveLeaderElsewhere) {
         return phrase("No reachable quorum in {0}: too few {1} servers respond", site.name,
                       product);
     }
     if (site.api) {
         return phrase("No quorum in {0}: {1} reports no leader", site.name, product);
     }
-    if (doesMajorityRespond) {
+    if (2 * site.responding.size() > site.size()) {
         return phrase("No quorum in {0}: no group has a majority of the servers", site.name);
     }
     return phrase("No quorum in {0}: too few {1} servers respond", site.name, product);
 }
 
-/// Returns true if a server has just returned during the outage, so that an election is expected.
-bool isRecoveringSite(const RuleContext& context, const Site& site) {
-    constexpr std::chrono::seconds kRecoveryTime{30};
-    const base::Instant cutoff = std::max(site.outageSince, context.snapshot.now() - kRecoveryTime);
-    return std::ranges::any_of(site.responding, [&](const std::string& name) {
-        const MemberStatus* server = findStatus(context.snapshot, name);
-        return server && !server->isStartTimeEstimated() && server->verdictSince() > cutoff;
-    });
+/// Puts a partition first unless the host of each server has refused or accepted a connection.
+Phrase adviseOnRestart(const ClusterSnapshot& snapshot, const Site& site,
+                       const std::vector<std::string>& silent) {
+    const Phrase servers = formatList(silent, kMaxRaftPeers);
+    const auto isHostReachable = [&snapshot](const std::string& name) {
+        const Reachability* reach = snapshot.reachability().find(name);
+        return reach && reach->isHostReachable();
+    };
+    if (!site.mayHaveLeaderElsewhere && std::ranges::all_of(silent, isHostReachable)) {
+        return phrase(
+            "Check {0}, and restart a stopped server with its address and data directory. Only if "
+            "servers are lost permanently, follow {1}'s outage recovery with peers.json.",
+            servers, site.traits().name);
+    }
+    const Phrase check =
+        site.mayHaveLeaderElsewhere
+            ? phrase("Check from another host whether {0} have a leader, to rule out a partition.",
+                     servers)
+            : phrase("Check {0} from another host, to rule out a partition.", servers);
+    return phrase("{0} {1}", check,
+                  phrase("Restart only a stopped server, with its address and data directory, and "
+                         "follow {0}'s outage recovery with peers.json only if servers are lost "
+                         "permanently.",
+                         site.traits().name));
 }
 
 Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
@@ -78,19 +70,8 @@ Phrase adviseOnSilentServers(const ClusterSnapshot& snapshot, const Site& site,
     if (stopped.empty()) {
         return renamed;
     }
-    Phrase restart = phrase(
-        "Check {0}, and restart a stopped server with its address and data directory. Only if "
-        "servers are lost permanently, follow {1}'s outage recovery with peers.json.",
-        formatList(stopped, kMaxRaftPeers), site.traits().name);
-    if (!renamed.empty()) {
-        return phrase("{0} {1}", renamed, restart);
-    }
-    if (mayHaveQuorumElsewhere(snapshot, site, stopped)) {
-        return phrase(
-            "{0} {1}", restart,
-            phrase("First rule out a partition, because those servers may still have a leader."));
-    }
-    return restart;
+    const Phrase restart = adviseOnRestart(snapshot, site, stopped);
+    return renamed.empty() ? restart : phrase("{0} {1}", renamed, restart);
 }
 
 Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
@@ -103,11 +84,11 @@ Phrase adviseOnQuorumLoss(const RuleContext& context, const Site& site) {
             }
         }
     }
-    if (const std::vector<std::string> silent = listSilentServers(site); !silent.empty()) {
+    if (const std::vector<std::string> silent = site.listSilentServers(); !silent.empty()) {
         return adviseOnSilentServers(context.snapshot, site, silent);
     }
     const Phrase servers = formatList(site.responding);
-    if (site.hasMajority() && isRecoveringSite(context, site)) {
+    if (site.hasMajority() && site.isRecovering) {
         return phrase("Check whether {0} have a leader. On each, run: {1}", servers,
                       site.traits().servers->raftPeersCommand);
     }
@@ -137,9 +118,10 @@ void addRaftEvidence(const RaftReport& api, FindingBuilder& finding) {
         finding.evidence(
             formatLabeledNames(phrase("Raft peers that do not respond"), api.silentPeers));
     }
-    finding.evidence(api.leaderlessServers.empty() ? phrase("The HTTP API reports no leader")
-                                                   : phrase("The HTTP API reports no leader on {0}",
-                                                            formatList(api.leaderlessServers)));
+    const std::vector<std::string> leaderless = api.listLeaderlessServers();
+    finding.evidence(leaderless.empty()
+                         ? phrase("The HTTP API reports no leader")
+                         : phrase("The HTTP API reports no leader on {0}", formatList(leaderless)));
     finding.evidence(api.peers.empty()
                          ? phrase("Raft has no peers, so it has not been bootstrapped")
                          : formatLabeledNames(
@@ -165,11 +147,11 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
         if (site.outage == Site::Outage::None || isBootstrapMismatch) {
             continue;
         }
-        if (site.outage == Site::Outage::Unconfirmed && !isRecoveringSite(context, site)) {
+        if (site.outage == Site::Outage::Unconfirmed && !site.isRecovering) {
             reportUnconfirmedOutage(site, out.add(site.key));
             continue;
         }
-        std::vector<std::string> culprits = listSilentServers(site);
+        std::vector<std::string> culprits = site.listSilentServers();
         std::erase_if(culprits,
                       [&](const auto& name) { return !findStatus(context.snapshot, name); });
         if (culprits.empty() && site.largestGroup != site.responding) {
@@ -180,7 +162,7 @@ void reportQuorumLoss(const RuleContext& context, Reporter& out) {
             .culprits(site.unjoined)
             .affected(site.responding)
             .since(site.outageSince)
-            .text(describeQuorumLoss(context.snapshot, site))
+            .text(describeQuorumLoss(site))
             .advice(adviseOnQuorumLoss(context, site));
         if (site.api) {
             addRaftEvidence(*site.api, finding);

@@ -10,8 +10,9 @@ std::unique_ptr<ProductTracker> RaftProduct::makeServerTracker() const {
 
 std::vector<Rule> RaftProduct::makeRules() const {
     std::vector<Rule> rules = SerfProduct::makeRules();
-    rules.insert(rules.end(), {makeNoQuorumRule(), makeLeaderUnknownRule(), makeServerLostRule(),
-                               makeBootstrapMismatchRule(), makeDatacenterMismatchRule()});
+    rules.insert(rules.end(),
+                 {makeNoQuorumRule(), makeLeaderUnknownRule(), makeServerLostRule(),
+                  makeOutOfRaftRule(), makeBootstrapMismatchRule(), makeDatacenterMismatchRule()});
     return rules;
 }
 

@@ -21,6 +21,7 @@ public:
 Rule makeNoQuorumRule();
 Rule makeLeaderUnknownRule();
 Rule makeServerLostRule();
+Rule makeOutOfRaftRule();
 Rule makeBootstrapMismatchRule();
 Rule makeDatacenterMismatchRule();
 

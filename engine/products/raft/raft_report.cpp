@@ -82,6 +82,21 @@ bool isSilentRaftPeer(const ClusterSnapshot& snapshot, const Site& site, const s
 
 }  // namespace
 
+const OwnAnswer* RaftReport::findOwnAnswer(std::string_view server) const {
+    const auto found = std::ranges::find(ownAnswers, server, &OwnAnswer::server);
+    return found == ownAnswers.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> RaftReport::listLeaderlessServers() const {
+    std::vector<std::string> servers;
+    for (const OwnAnswer& answer : ownAnswers) {
+        if (answer.leader.empty()) {
+            servers.push_back(answer.server);
+        }
+    }
+    return servers;
+}
+
 std::optional<RaftReport> readRaftReport(const Observations& observed, const Site& site,
                                          bool isOnlySite) {
     if (observed.store.raft.byAgent.empty()) {
@@ -111,6 +126,12 @@ std::optional<RaftReport> readRaftReport(const Observations& observed, const Sit
         const RaftQueried& result = answer->result;
         const base::Endpoint& host = result.isFromUrl() ? result.urlHost : result.agent;
         report.sources.push_back({result.agent, host.ip.unmapped()});
+        if (const std::string sender = directory.findSender(result); !sender.empty()) {
+            report.ownAnswers.push_back({.server = sender,
+                                         .leader = directory.findName(result.leader),
+                                         .hasPeers = !result.peers.empty(),
+                                         .receivedAt = answer->receivedAt});
+        }
     }
     if (!report.leader.empty()) {
         answers = {best};
@@ -119,10 +140,6 @@ std::optional<RaftReport> readRaftReport(const Observations& observed, const Sit
     for (const RaftAnswers::Answer* answer : answers) {
         for (const std::string& peer : answer->result.peers) {
             peers.insert(directory.findName(peer));
-        }
-        const std::string sender = directory.findSender(answer->result);
-        if (report.leader.empty() && !sender.empty()) {
-            report.leaderlessServers.push_back(sender);
         }
     }
     report.peers.assign(peers.begin(), peers.end());

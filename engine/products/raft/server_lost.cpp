@@ -92,6 +92,9 @@ void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Site& sit
 /// Reports the servers that may be running, but are not part of the Raft cluster.
 void reportUnusedServers(const RuleContext& context, const Site& site, Reporter& out) {
     for (const std::string& name : site.outsideRaft) {
+        if (std::ranges::count(site.detached, name, &DetachedServer::name) > 0) {
+            continue;
+        }
         out.add(name)
             .culprit(name)
             .severity(Severity::Info)

@@ -328,6 +328,17 @@ Phrase formatServerCount(std::size_t responding, std::size_t total, std::size_t 
     return phrase("Servers responding: {0} of {1} known", responding, total);
 }
 
+std::vector<std::string> Site::listSilentServers() const {
+    if (api && !api->silentPeers.empty()) {
+        return api->silentPeers;
+    }
+    // A server that has left may no longer be a Raft peer.
+    if (failed.empty() && 2 * responding.size() <= size()) {
+        return lost;
+    }
+    return failed;
+}
+
 std::vector<Phrase> Site::describeServers() const {
     std::vector<Phrase> lines;
     if (size() > 0) {

@@ -21,6 +21,16 @@ struct RaftSource {
     base::IpAddress host;
 };
 
+/// What the HTTP API of one server reports about that server.
+struct OwnAnswer {
+    std::string server;
+    /// Empty if the server has no leader.
+    std::string leader;
+    /// False if the server has never received a Raft configuration.
+    bool hasPeers = false;
+    base::Instant receivedAt{};
+};
+
 /// What the HTTP API reports about one site. Servers are named as in RaftSummary.
 struct RaftReport {
     /// Empty if no answer names a leader.
@@ -29,11 +39,23 @@ struct RaftReport {
     std::vector<std::string> peers = {};
     /// The entries of `peers` that gossip does not show as responding.
     std::vector<std::string> silentPeers = {};
-    std::vector<std::string> leaderlessServers = {};
+    /// The answers of the responding servers. Those of a client or a URL are not among them.
+    std::vector<OwnAnswer> ownAnswers = {};
     base::Instant receivedAt{};
     std::vector<RaftSource> sources = {};
 
     bool lacksPeers() const { return !peers.empty() && 2 * silentPeers.size() >= peers.size(); }
+    /// Returns null if the API of `server` has no current answer.
+    const OwnAnswer* findOwnAnswer(std::string_view server) const;
+    std::vector<std::string> listLeaderlessServers() const;
+};
+
+/// A responding server that has no leader while its site has one.
+struct DetachedServer {
+    std::string name;
+    base::Instant since{};
+    /// True once its answers have lasted longer than an election explains.
+    bool isConfirmed = false;
 };
 
 /// The servers of one Consul datacenter or Nomad region, without those that are tagged as
@@ -91,6 +113,11 @@ struct Site {
         Confirmed
     } outage = Outage::None;
     base::Instant outageSince{};
+    /// True if a server has just returned during the outage, so that an election is expected.
+    bool isRecovering = false;
+    /// True if the servers that this host does not reach could form a majority behind a partition.
+    bool mayHaveLeaderElsewhere = false;
+    std::vector<DetachedServer> detached;
     /// The responding servers that the leader has not listed as peers for a minute.
     std::vector<std::string> outsideRaft;
 
@@ -104,6 +131,8 @@ struct Site {
     /// Returns true if the HTTP API names a leader, which may have failed since.
     bool isLeaderNamed() const { return api && !api->leader.empty(); }
     bool hasLeader() const { return !raft.leader.empty(); }
+    /// Returns the servers or Raft addresses whose return can restore the quorum.
+    std::vector<std::string> listSilentServers() const;
     /// Returns the evidence lines about the servers.
     std::vector<Phrase> describeServers() const;
     /// Returns the evidence lines about the effect of the loss of `server`.

@@ -12,6 +12,8 @@ namespace {
 
 constexpr std::chrono::seconds kLeaderlessTime{15};
 constexpr std::chrono::seconds kLeaderlessAnswerLifetime{60};
+/// The time for which a server must report no leader, while its site has one, to be out of Raft.
+constexpr std::chrono::seconds kDetachedTime{30};
 /// A longer pause between two observations leaves the time of an election open. The HTTP API is
 /// queried every 10 seconds.
 constexpr std::chrono::seconds kMaxElectionDatingGap{15};
@@ -42,8 +44,41 @@ base::Instant findLastServerFailure(const ClusterSnapshot& snapshot, const Site&
     return last;
 }
 
+/// Returns the number of servers that report no leader, or 0 if an answer names one.
+std::size_t countLeaderlessServers(const Site& site) {
+    return site.api && !site.isLeaderNamed() ? site.api->listLeaderlessServers().size() : 0;
+}
+
 bool isMajorityLeaderless(const Site& site) {
-    return site.api && 2 * site.api->leaderlessServers.size() > site.responding.size();
+    return 2 * countLeaderlessServers(site) > site.size();
+}
+
+/// Returns true if most servers are out of this host's reach, and may be running.
+bool isMajorityUnreached(const ClusterSnapshot& snapshot, const Site& site) {
+    std::vector<std::string> silent = site.listSilentServers();
+    std::size_t reached = site.responding.size();
+    // Gossip suspects the servers behind a partition one by one, so failed polls count too.
+    for (const std::string& name : site.responding) {
+        const Reachability* reach = snapshot.reachability().find(name);
+        if (reach && reach->lastResponseTime() && reach->isUnresponsive()) {
+            silent.push_back(name);
+            --reached;
+        }
+    }
+    std::erase_if(silent, [&snapshot](const std::string& name) {
+        const Reachability* reach = snapshot.reachability().find(name);
+        return reach && reach->isConnectionRefused();
+    });
+    return 2 * reached <= site.size() && 2 * silent.size() > site.size();
+}
+
+bool hasServerJustReturned(const ClusterSnapshot& snapshot, const Site& site) {
+    constexpr std::chrono::seconds kRecoveryTime{30};
+    const base::Instant cutoff = std::max(site.outageSince, snapshot.now() - kRecoveryTime);
+    return std::ranges::any_of(site.responding, [&](const std::string& name) {
+        const MemberStatus* server = findStatus(snapshot, name);
+        return server && !server->isStartTimeEstimated() && server->verdictSince() > cutoff;
+    });
 }
 
 /// Returns true if the latest answer is from after the failure of the leader, and has no successor.
@@ -51,10 +86,37 @@ bool awaitsSuccessor(const ClusterSnapshot& snapshot, const Site& site) {
     if (!site.api || std::ranges::count(site.failedLeaders, site.lastLeader) == 0) {
         return false;
     }
+    // A leader that only times out may still lead behind a partition.
+    const Reachability* reach = snapshot.reachability().find(site.lastLeader);
+    if (!reach || !reach->isHostReachable()) {
+        return false;
+    }
     const base::Instant failedAt =
         findFailureTime(snapshot, *findStatus(snapshot, site.lastLeader));
     // A leader that is still named after an election's time has lost only its gossip.
     return site.api->receivedAt > failedAt && site.api->receivedAt < failedAt + kElectionTime;
+}
+
+/// Returns false if the named server has failed, restarted or stepped down. Its followers name it
+/// until their heartbeat timeout.
+bool isNamedLeaderCurrent(const ClusterSnapshot& snapshot, const Site& site,
+                          base::Instant announcedAt) {
+    const RaftReport& api = *site.api;
+    const MemberStatus* leader = findStatus(snapshot, api.leader);
+    if (!leader) {
+        return true;
+    }
+    const base::Instant electedAt =
+        site.pool->summary.announcedLeader == api.leader ? announcedAt : base::Instant::min();
+    const std::vector<Absence>& absences = leader->history()->absences;
+    const bool hasRestarted = !absences.empty() && absences.back().refused &&
+                              absences.back().until > std::max(api.receivedAt, electedAt);
+    // An answer to the previous query can precede the election.
+    const base::Instant cutoff = api.receivedAt - kRaftQueryInterval / 2;
+    const OwnAnswer* own = api.findOwnAnswer(api.leader);
+    const bool hasSteppedDown =
+        own && own->leader != api.leader && own->receivedAt > std::max(cutoff, electedAt);
+    return site.isResponding(api.leader) && !hasRestarted && !hasSteppedDown;
 }
 
 /// Returns true if the last announcement of a leader is better evidence than the API's answers.
@@ -85,14 +147,13 @@ RaftSummary summarizeLeader(const ClusterSnapshot& snapshot, const Evidence& evi
         }
         return raft;
     }
-    // The followers of a failed leader name it until their heartbeat timeout.
-    if (site.isLeaderNamed() &&
-        (site.isResponding(site.api->leader) || !findStatus(snapshot, site.api->leader))) {
+    if (site.isLeaderNamed() && isNamedLeaderCurrent(snapshot, site, announcedAt)) {
         raft.leader = site.api->leader;
         return raft;
     }
     // Servers also appear to fail while this host loses its access to the cluster.
-    if (evidence.cluster.hasAny({Fact::NoNodeResponds, Fact::ContactFading})) {
+    if (site.mayHaveLeaderElsewhere ||
+        evidence.cluster.hasAny({Fact::NoNodeResponds, Fact::ContactFading})) {
         return raft;
     }
     raft.isLeaderless = site.outage == Site::Outage::Confirmed || isMajorityLeaderless(site) ||
@@ -167,7 +228,7 @@ Site::Outage classifyOutage(const Site& site, std::optional<base::Instant> leade
     if (site.api->receivedAt < *leaderlessSince + kLeaderlessTime) {
         return Undecided;
     }
-    if (isMajorityLeaderless(site) || site.api->lacksPeers()) {
+    if (2 * countLeaderlessServers(site) > site.responding.size() || site.api->lacksPeers()) {
         return Confirmed;
     }
     // The minority of a partition has no leader, which shows nothing about the majority.
@@ -307,6 +368,7 @@ void SiteTracker::update(const Observations& observed, Evidence& evidence,
         reportElection(observed, site, record, changes);
         trackAnswers(snapshot.now(), site, record);
         trackOutage(snapshot, site, record);
+        trackUnreachedMajority(snapshot, site, record);
         trackTerms(snapshot, site, record);
         trackSilence(observed, site, record);
         site.raft = summarizeLeader(snapshot, evidence, site, record.announcedAt);
@@ -314,6 +376,7 @@ void SiteTracker::update(const Observations& observed, Evidence& evidence,
             site.pool->summary.raft.push_back(site.raft);
         }
         trackPeerSet(snapshot, site, record);
+        trackDetachedServers(site, record);
         addSiteEvidence(snapshot, site, evidence);
     }
     if (m_records.size() > kMaxRaftSites) {
@@ -389,10 +452,21 @@ void SiteTracker::trackOutage(const ClusterSnapshot& snapshot, Site& site, Recor
         }
     }
     site.outageSince = *record.outageSince;
+    site.isRecovering = hasServerJustReturned(snapshot, site);
     record.decidedAt = snapshot.now();
     if (site.outage == Site::Outage::Confirmed) {
         record.leader = "";
     }
+}
+
+void SiteTracker::trackUnreachedMajority(const ClusterSnapshot& snapshot, Site& site,
+                                         Record& record) {
+    // After a partition, the servers respond to gossip before their answers arrive.
+    const bool awaitsAnswers = record.mayHaveLeaderElsewhere && site.isRecovering;
+    const bool isRuledOut = site.hasNeverElected || isMajorityLeaderless(site);
+    site.mayHaveLeaderElsewhere =
+        !isRuledOut && (awaitsAnswers || isMajorityUnreached(snapshot, site));
+    record.mayHaveLeaderElsewhere = site.mayHaveLeaderElsewhere;
 }
 
 void SiteTracker::trackTerms(const ClusterSnapshot& snapshot, Site& site, Record& record) {
@@ -464,14 +538,44 @@ void SiteTracker::trackPeerSet(const ClusterSnapshot& snapshot, Site& site, Reco
     }
 }
 
+void SiteTracker::trackDetachedServers(Site& site, Record& record) {
+    auto earlier = std::exchange(record.detachedSince, {});
+    if (!site.hasLeader()) {
+        return;
+    }
+    for (const OwnAnswer& answer : site.api->ownAnswers) {
+        if (!answer.leader.empty() || answer.server == site.raft.leader) {
+            continue;
+        }
+        const base::Instant since =
+            earlier.try_emplace(answer.server, answer.receivedAt).first->second;
+        // The rounding keeps the response times from delaying the result by a query interval.
+        const bool isConfirmed =
+            std::chrono::round<std::chrono::seconds>(answer.receivedAt - since) >= kDetachedTime;
+        // The partition reports a server that is cut off. Its time starts with the repair.
+        if (isConfirmed || std::ranges::count(site.largestGroup, answer.server) > 0) {
+            record.detachedSince[answer.server] = since;
+            site.detached.push_back({answer.server, since, isConfirmed});
+        }
+    }
+}
+
 Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) const {
     using enum Check::State;
     std::vector<std::string> unanswered;
     std::vector<std::string> led;
     std::vector<std::string> pending;
     std::vector<std::string> leaderless;
+    std::vector<std::string> detached;
+    Check::State detachedState = Pending;
     base::Duration age = std::chrono::seconds(1);
     for (const Site& site : m_sites) {
+        for (const DetachedServer& server : site.detached) {
+            detached.push_back(server.name);
+            if (server.isConfirmed) {
+                detachedState = Failed;
+            }
+        }
         if (site.failedQuery) {
             return {Check::Kind::Raft, Failed, describeFailedQuery(site)};
         }
@@ -495,6 +599,10 @@ Check SiteTracker::checkRaft(base::Instant now, const RaftAnswers& answers) cons
     if (!leaderless.empty()) {
         return {kRaft, Failed,
                 phrase("Raft: the HTTP API reports no leader in {0}", formatList(leaderless))};
+    }
+    if (!detached.empty()) {
+        return {kRaft, detachedState,
+                phrase("Raft: the HTTP API reports no leader on {0}", formatList(detached))};
     }
     if (!led.empty() && unanswered.empty()) {
         return {kRaft, Checked,

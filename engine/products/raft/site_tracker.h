@@ -19,9 +19,11 @@ namespace swimscope::products {
 ///
 /// It also computes the leader series, Site::raft:
 ///
-/// - A name, if the API names a server that responds or that gossip does not know.
-/// - None during a confirmed outage, if most responding servers report no leader, or if an answer
-///   from after the failure of the leader names no successor.
+/// - A name, if the API names a server that responds or that gossip does not know. The answer does
+///   not count if that server has restarted since, or if its own answer differs.
+/// - Unknown, if the servers that this host does not reach could form a majority.
+/// - None during a confirmed outage, if a majority of the servers report no leader, or if an answer
+///   from after the exit or hang of the leader names no successor.
 /// - Otherwise unknown. A single server without a leader may be restarting or cut off.
 ///
 /// A leader's announcement in gossip supersedes an older answer, so that no reported change of the
@@ -65,16 +67,20 @@ private:
         base::Instant decidedAt = base::Instant::min();
         /// Set during an outage.
         std::optional<base::Instant> outageSince;
+        bool mayHaveLeaderElsewhere = false;
         std::map<std::string, base::Instant> outsideRaftSince;
+        std::map<std::string, base::Instant> detachedSince;
     };
 
     static void reportElection(const Observations& observed, const Site& site, Record& record,
                                std::vector<Change>& changes);
     static void trackAnswers(base::Instant now, Site& site, Record& record);
     static void trackOutage(const ClusterSnapshot& snapshot, Site& site, Record& record);
+    static void trackUnreachedMajority(const ClusterSnapshot& snapshot, Site& site, Record& record);
     static void trackTerms(const ClusterSnapshot& snapshot, Site& site, Record& record);
     static void trackSilence(const Observations& observed, Site& site, Record& record);
     static void trackPeerSet(const ClusterSnapshot& snapshot, Site& site, Record& record);
+    static void trackDetachedServers(Site& site, Record& record);
     Check checkRaft(base::Instant now, const RaftAnswers& answers) const;
 
     bool m_areServersCounted = false;

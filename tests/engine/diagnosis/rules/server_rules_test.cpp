@@ -103,6 +103,14 @@ std::vector<std::string> takeServerChanges(test::AnalyzerFixture& scenario, Chan
     return texts;
 }
 
+std::string describeLeader(test::AnalyzerFixture& scenario) {
+    const RaftSummary& raft = scenario.status().pools.at(0).raft.at(0);
+    if (raft.isLeaderless) {
+        return "none" + raft.leader;
+    }
+    return raft.leader.empty() ? "unknown" : raft.leader;
+}
+
 // Seen with Consul: on the minority side of a partition, the advice led to peers.json.
 TEST(ServerRules, LostQuorumAllowsForAPartitionUnlessTheServersHaveExited) {
     for (const auto error : {poller::FetchError::TimedOut, poller::FetchError::Refused}) {
@@ -118,9 +126,10 @@ TEST(ServerRules, LostQuorumAllowsForAPartitionUnlessTheServersHaveExited) {
         pollConsul(scenario, {pool});
         const Finding* finding = scenario.find(findCause("no-quorum"));
         ASSERT_TRUE(finding) << scenario.dump();
-        EXPECT_EQ(finding->advice.english().find("rule out a partition") != std::string::npos,
+        const std::string advice = finding->advice.english();
+        EXPECT_EQ(advice.find("rule out a partition") < advice.find("estart"),
                   error == poller::FetchError::TimedOut)
-            << finding->advice.english();
+            << advice;
         EXPECT_EQ(finding->text.english(),
                   error == poller::FetchError::TimedOut
                       ? "No reachable quorum in dc1: too few Consul servers respond"
@@ -133,6 +142,8 @@ TEST(ServerRules, LostQuorumAllowsForAPartitionUnlessTheServersHaveExited) {
                   error == poller::FetchError::TimedOut
                       ? "No reachable quorum in dc1: too few Consul servers respond"
                       : "No quorum in dc1: Consul reports no leader");
+        EXPECT_EQ(describeLeader(scenario),
+                  error == poller::FetchError::TimedOut ? "unknown" : "none");
     }
 }
 
@@ -188,7 +199,8 @@ TEST(ServerRules, OutageInAPartitionNamesTheServerThatDoesNotRespond) {
         const Finding* outage = scenario.find(findCause("no-quorum"));
         ASSERT_TRUE(outage) << scenario.dump();
         EXPECT_EQ(outage->nodes, std::vector<std::string>{"s2"});
-        EXPECT_TRUE(outage->advice.english().starts_with("Check s2, and restart"));
+        EXPECT_TRUE(outage->advice.english().starts_with(
+            "Check s2 from another host, to rule out a partition."));
     }
 }
 
@@ -205,11 +217,136 @@ TEST(ServerRules, OneAnswerWithALeaderOutweighsTheOthers) {
     test::AnalyzerFixture scenario;
     ConsulPool pool = makeConsulServers(3);
     pool.answers = {makeRaftAnswer("s1", "s2"), makeRaftAnswer("s3", "")};
-    pollConsul(scenario, {pool});
+    pollConsul(scenario, {pool}, /*rounds=*/2);
     EXPECT_EQ(scenario.status().pools.at(0).raft,
               (std::vector<RaftSummary>{{"dc1", "s2", {"s1", "s2", "s3"}}}));
+    pool.answers[1] = makeRaftAnswer("s3", "s2");
+    pollConsul(scenario, {pool});
     EXPECT_EQ(scenario.status().headline.text.english(),
               "Gossip healthy: all 3 nodes alive, leader s2");
+}
+
+TEST(ServerRules, ServerWithoutALeaderIsOutOfRaftAfter30Seconds) {
+    test::AnalyzerFixture scenario;
+    scenario.feed(RaftQueryingChanged{.isEnabled = true});
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", "s2"), makeRaftAnswer("s3", "")};
+    pollConsul(scenario, {pool}, /*rounds=*/6);
+    EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
+    EXPECT_NE(scenario.status().headline.health, Health::Healthy);
+    pollConsul(scenario, {pool}, /*rounds=*/1);
+    ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+    EXPECT_EQ(scenario.text(findCause("out-of-raft")), "Consul server out of Raft in dc1: s3");
+    EXPECT_EQ(scenario.findings()[0].nodes, std::vector<std::string>{"s3"});
+    EXPECT_EQ(scenario.status().headline.health, Health::Warning);
+    EXPECT_EQ(describeLeader(scenario), "s2");
+
+    pool.answers[1] = {.agent = pool.answers[1].agent, .error = base::verbatim("HTTP status 500")};
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.count(findCause("out-of-raft")), 1u) << "an error is no recovery";
+    pool.answers[1] = makeRaftAnswer("s3", "s2");
+    pollConsul(scenario, {pool}, /*rounds=*/1);
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << scenario.dump();
+}
+
+TEST(ServerRules, OutOfRaftStatesOnlyThatNoFurtherServerCanBeLost) {
+    const auto describe = [](int count, const std::vector<std::string>& detached, bool hasPeers) {
+        test::AnalyzerFixture scenario;
+        scenario.allowFindings({"bootstrap-mismatch dc1"});
+        ConsulPool pool = makeConsulServers(count);
+        std::vector<std::string> peers;
+        for (const auto& server : pool.running) {
+            peers.push_back(server.first);
+        }
+        pool.answers = {makeRaftAnswer("s1", "s1", peers)};
+        peers.resize(hasPeers ? peers.size() : 0);
+        for (const std::string& name : detached) {
+            pool.answers.push_back(makeRaftAnswer(name, "", peers));
+        }
+        pollConsul(scenario, {pool});
+        EXPECT_EQ(scenario.count(findCause("out-of-raft")), detached.size()) << scenario.dump();
+        const Finding* finding = scenario.find(findCause("out-of-raft"));
+        const std::string line = finding ? finding->evidence.at(0).english() : "";
+        return line.find("lose") == std::string::npos ? "" : line;
+    };
+    EXPECT_EQ(describe(3, {"s3"}, true),
+              "dc1 cannot lose another server: 2 of 3 Raft peers remain");
+    EXPECT_EQ(describe(5, {"s4", "s5"}, true),
+              "dc1 cannot lose another server: 3 of 5 Raft peers remain");
+    EXPECT_EQ(describe(5, {"s5"}, true), "");
+    EXPECT_EQ(describe(4, {"s4"}, /*hasPeers=*/false), "") << "s4 has never been a voter";
+}
+
+TEST(ServerRules, LeadersOwnAnswerOutweighsItsFollowers) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s1", "s1"), makeRaftAnswer("s2", "s1")};
+    pollConsul(scenario, {pool});
+    pool.answers[0] = makeRaftAnswer("s1", "");
+    pollConsul(scenario, {pool}, /*rounds=*/1);
+    EXPECT_EQ(describeLeader(scenario), "unknown");
+
+    pool.answers = {makeRaftAnswer("s2", "s1")};
+    pollConsul(scenario, {pool}, /*rounds=*/2);
+    EXPECT_EQ(describeLeader(scenario), "s1") << "its own answer is from the previous query";
+
+    scenario.wait(1s).feed(makeRaftAnswer("s1", ""));
+    ASSERT_EQ(describeLeader(scenario), "unknown");
+    pool.leaders.emplace_back("s1");
+    pool.feed(scenario.wait(1s));
+    EXPECT_EQ(describeLeader(scenario), "s1") << "it has announced its reelection since";
+}
+
+TEST(ServerRules, AnswerFromBeforeTheLeadersRestartNamesNoLeader) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.answers = {makeRaftAnswer("s2", "s1")};
+    pollConsul(scenario, {pool});
+    scenario.wait(1s).feedNoResponse("s1", poller::FetchError::Refused).status();
+    pollConsul(scenario, {makeConsulServers(3)}, /*rounds=*/1);
+    ASSERT_EQ(takeServerChanges(scenario, Change::Kind::Restarted).size(), 1u);
+    EXPECT_EQ(describeLeader(scenario), "unknown");
+    pollConsul(scenario, {pool}, /*rounds=*/1);
+    EXPECT_EQ(describeLeader(scenario), "s1");
+}
+
+// Gossip suspects the servers behind a partition one by one, and they return in the same way.
+TEST(ServerRules, MinoritySideNeverShowsTheLeaderAsAbsent) {
+    test::AnalyzerFixture scenario;
+    scenario.allowFindings({"bootstrap-mismatch dc1"});
+    const std::vector<std::string> peers{"s1", "s2", "s3", "s4", "s5"};
+    const auto makePool = [&](const std::vector<std::string>& unreached,
+                              const std::string& leader) {
+        ConsulPool pool = makeConsulServers(5);
+        pool.answers = {makeRaftAnswer("s1", leader, peers), makeRaftAnswer("s2", leader, peers)};
+        for (const std::string& name : unreached) {
+            pool.depart(name, pool.failed);
+            pool.errors[name] = poller::FetchError::TimedOut;
+        }
+        return pool;
+    };
+    pollConsul(scenario, {makePool({}, "s3")});
+    for (const auto& [unreached, rounds] :
+         std::vector<std::pair<std::vector<std::string>, int>>{{{"s3"}, 1},
+                                                               {{"s3", "s4"}, 1},
+                                                               {{"s3", "s4", "s5"}, 12},
+                                                               {{"s4", "s5"}, 2},
+                                                               {{}, 1}}) {
+        for (int round = 0; round < rounds; ++round) {
+            pollConsul(scenario, {makePool(unreached, "")}, /*rounds=*/1);
+            EXPECT_EQ(describeLeader(scenario), "unknown") << scenario.dump();
+            for (const Finding& finding : scenario.findings()) {
+                const bool isCritical = finding.severity == Severity::Critical;
+                EXPECT_EQ(finding.cause == findCause("no-quorum"),
+                          isCritical && finding.text.english().starts_with("No reachable quorum"))
+                    << scenario.dump();
+            }
+        }
+    }
+    pollConsul(scenario, {makePool({}, "s3")});
+    EXPECT_EQ(describeLeader(scenario), "s3");
+    const std::vector<Finding> resolved = scenario.resolvedFindings();
+    EXPECT_EQ(std::ranges::count(resolved, findCause("no-quorum"), &Finding::cause), 1);
 }
 
 TEST(ServerRules, OneServerWithoutALeaderIsAWarning) {
@@ -261,14 +398,6 @@ ConsulPool observeLeaderThroughClient(test::AnalyzerFixture& scenario) {
     scenario.feed(RaftQueryingChanged{.isEnabled = true});
     pollConsul(scenario, {pool});
     return pool;
-}
-
-std::string describeLeader(test::AnalyzerFixture& scenario) {
-    const RaftSummary& raft = scenario.status().pools.at(0).raft.at(0);
-    if (raft.isLeaderless) {
-        return "none" + raft.leader;
-    }
-    return raft.leader.empty() ? "unknown" : raft.leader;
 }
 
 TEST(ServerRules, WarnsIfTheApiStopsAnsweringFor30Seconds) {
@@ -427,6 +556,7 @@ TEST(ServerRules, PartitionNamesTheGroupOfTheLeader) {
     EXPECT_TRUE(
         test::hasEvidence(scenario.find(CauseCode::Partition), "Group 1 has the leader of dc1: s2"))
         << scenario.dump();
+    EXPECT_EQ(scenario.count(findCause("out-of-raft")), 0u) << "the partition reports s4";
 }
 
 TEST(ServerRules, ServersLostWithTheQuorumBelongToItsIncidentUntilItEnds) {
@@ -438,7 +568,6 @@ TEST(ServerRules, ServersLostWithTheQuorumBelongToItsIncidentUntilItEnds) {
     pool.depart("s3", pool.left);
     pollConsul(scenario, {pool});
     ASSERT_EQ(scenario.count(findCause("server-lost")), 2u) << scenario.dump();
-    EXPECT_EQ(describeLeader(scenario), "none");
     std::vector<Incident> incidents = listIncidents(scenario.status());
     ASSERT_EQ(incidents.size(), 1u) << scenario.dump();
     EXPECT_EQ(incidents[0].lead->cause, findCause("no-quorum"));
