@@ -81,6 +81,9 @@ void Summarizer::addStatus(base::WallTime now, base::Instant instant,
 }
 
 void Summarizer::addChange(base::WallTime now, const diagnosis::Change& change) {
+    if (change.kind == diagnosis::Change::Kind::LeaderChanged) {
+        m_leaders.addElection(now, change.node);
+    }
     const base::Phrase text =
         change.newcomers.empty()
             ? change.text

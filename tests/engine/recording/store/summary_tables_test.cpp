@@ -76,6 +76,40 @@ TEST_F(SummaryTables, StoresTheLeaderSeriesOfEachSite) {
     EXPECT_EQ(copy.leaders.at(0).intervals, expected);
 }
 
+TEST_F(SummaryTables, FailedLeaderEndsWithItsLastResponse) {
+    startSession();
+    auto status = makeStatus({makeMember("a")});
+    status.pools.emplace_back().raft = {{"dc1", "a"}};
+    emit(0s, status);
+    diagnosis::NodeEvaluation failed;
+    failed.nodeVerdict.verdict = Verdict::Suspect;
+    failed.lastResponse = base::Instant(43s);
+    status = makeStatus({diagnosis::MemberStatus(makeMember("a").identity(), failed)});
+    status.at = base::Instant(60s);
+    status.pools.emplace_back().raft = {{"dc1", "b"}};
+    emit(60s, status);
+    commit(70s);
+    EXPECT_EQ(readAll().leaders.at(0).intervals,
+              (std::vector<LeaderInterval>{{between(0s, 43s), "a"}, {between(60s, 70s), "b"}}));
+}
+
+TEST_F(SummaryTables, ReelectionInterruptsTheLeader) {
+    startSession();
+    auto status = makeStatus({makeMember("a")});
+    status.pools.emplace_back().raft = {{"dc1", "a"}, {"dc2", "x"}};
+    emit(0s, status);
+    for (const auto at : {4s, 60s}) {
+        emit(at, diagnosis::Change{.kind = diagnosis::Change::Kind::LeaderChanged,
+                                   .node = "a",
+                                   .text = base::verbatim("a leads")});
+    }
+    commit(70s);
+    const Summary summary = readAll();
+    EXPECT_EQ(summary.leaders.at(0).intervals,
+              (std::vector<LeaderInterval>{{between(0s, 50s), "a"}, {between(60s, 70s), "a"}}));
+    EXPECT_EQ(summary.leaders.at(1).intervals.size(), 1U);
+}
+
 TEST_F(SummaryTables, PauseIsAGap) {
     startSession();
     auto status = makeStatus({makeMember("a")});
