@@ -425,9 +425,12 @@ constexpr auto kColumns = numberColumns(std::to_array<NodeColumn>({
      .hasData = [](const Node& node) { return node.raftRole != diagnosis::RaftRole::None; },
      .text =
          [](const Node& node, base::WallTime) {
-             return translatePhrase(diagnosis::formatRaftRole(node.raftRole));
+             return translatePhrase(node.raftRole ? diagnosis::formatRaftRole(*node.raftRole)
+                                                  : base::phrase("unknown"));
          },
-     .sortKey = [](const Node& node) -> double { return -static_cast<int>(node.raftRole); },
+     .sortKey = [](const Node& node) -> double {
+         return -static_cast<int>(node.raftRole.value_or(diagnosis::RaftRole::Peer));
+     },
      .field = "raft"},
     // Add new columns here. See "Adding a node table column" in docs/CONTRIBUTING.md.
 }));

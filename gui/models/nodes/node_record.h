@@ -100,7 +100,8 @@ struct NodeRecord {
     bool hasUnacknowledgedAlarm = false;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
-    diagnosis::RaftRole raftRole = diagnosis::RaftRole::None;
+    /// Unset for a server of a datacenter or region that has no known leader.
+    std::optional<diagnosis::RaftRole> raftRole = diagnosis::RaftRole::None;
     /// True if the record comes from a session in Observe mode.
     bool isPolled = false;
     /// False if the state is known only from overheard gossip, without any ping or poll.

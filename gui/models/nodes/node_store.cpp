@@ -375,10 +375,24 @@ void NodeStore::updatePodNames() {
     }
 }
 
+/// Only a leader knows the current peers.
+static std::optional<diagnosis::RaftRole> findKnownRaftRole(const diagnosis::ClusterStatus& status,
+                                                            const NodeRecord& record) {
+    const app_protocols::MemberRole& role = *record.status.role();
+    for (const diagnosis::PoolSummary& pool : status.pools) {
+        for (const diagnosis::RaftSummary& raft : pool.raft) {
+            if (role.isServer() && raft.site == role.site() && raft.leader.empty()) {
+                return std::nullopt;
+            }
+        }
+    }
+    return status.findRaftRole(record.name().wireBytes());
+}
+
 void NodeStore::updateRaftRoles() {
     for (int i = 0; i < size(); ++i) {
         NodeRecord& record = mutableAt(i);
-        const diagnosis::RaftRole role = m_status->findRaftRole(record.name().wireBytes());
+        const std::optional<diagnosis::RaftRole> role = findKnownRaftRole(*m_status, record);
         if (record.raftRole != role) {
             record.raftRole = role;
             markTouched(i);
