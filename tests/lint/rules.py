@@ -57,6 +57,7 @@ VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/cou
                "engine/recording/timeline/lane_layout.h",
                "engine/recording/timeline/leader_periods.h",
                "engine/recording/timeline/recorded_incident.h",
+               "engine/recording/timeline/state_periods.h",
                "engine/recording/timeline/wall_time_scale.h",
                "engine/recording/recording_settings.h", "engine/session/settings/live_settings.h",
                "engine/session/settings/setting_table.h", "engine/session/agent/agent_description.h"}

@@ -9,11 +9,13 @@
 #include "engine/base/format.h"
 #include "engine/base/output_file.h"
 #include "engine/base/text_list.h"
+#include "engine/diagnosis/input/raft_timing.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/thresholds.h"
 #include "engine/recording/report/style_sheet.h"
 #include "engine/recording/report/timeline_svg.h"
 #include "engine/recording/timeline/incident_bands.h"
+#include "engine/recording/timeline/lane_layout.h"
 #include "engine/recording/timeline/leader_periods.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
@@ -81,6 +83,22 @@ std::vector<const FindingSpan*> listMainFindings(const RecordedIncident& inciden
     return spans;
 }
 
+/// Returns true if the finding of an outage in `site` covers `time`. The finding and the leader
+/// lane start and end with different polls.
+bool isCoveredByOutage(const std::vector<RecordedIncident>& incidents, const std::string& site,
+                       TimeRange time) {
+    const auto covers = [&](const FindingSpan* span) {
+        const TimeRange reach{span->time.from - diagnosis::kRaftSilenceTime,
+                              span->time.until + diagnosis::kRaftSilenceTime};
+        const bool isAboutSite = isOutage(span->finding.cause) && span->finding.subject == site;
+        const bool isWithinReach = reach.contains(time.from) && reach.contains(time.until);
+        return isAboutSite && isWithinReach && overlaps(span->time, time);
+    };
+    return std::ranges::any_of(incidents, [&covers](const RecordedIncident& incident) {
+        return std::ranges::any_of(incident.spans, covers);
+    });
+}
+
 bool isLeaderChange(const SummaryEvent& event) {
     return event.kind == diagnosis::Change::Kind::LeaderChanged;
 }
@@ -141,6 +159,8 @@ private:
     /// Omits the date and the time zone if the range of the report implies them.
     std::string formatTime(base::WallTime time) const;
     Phrase describePeriod(TimeRange time) const;
+    /// The last state of a node has no end, because no other state was observed after it.
+    Phrase describeState(const StatePeriod& period, bool isLast) const;
     Markup writeBadge(Severity severity) const;
     Markup writeTable(const std::vector<Phrase>& titles, const Markup& rows) const;
     /// Returns the first kMaxListedItems items in elements of this type, and the number of others.
@@ -156,7 +176,7 @@ private:
     Markup writeEvents(bool (*isListed)(const SummaryEvent&), std::size_t limit) const;
     Markup writeStoryEntry(const Markup& title, const FindingSpan& span) const;
     Markup writeStoryEntries(std::size_t number, const RecordedIncident& incident) const;
-    /// Lists `incidents` and the periods without a known leader, in order of their starts.
+    /// Lists `incidents` and the other periods without a known leader, in order of their starts.
     Markup writeOutages(std::multimap<base::WallTime, Markup> incidents) const;
     /// Lists the outages, the leader changes, and then the other warnings and critical incidents.
     Markup writeStory() const;
@@ -191,6 +211,15 @@ std::string ReportWriter::formatTime(base::WallTime time) const {
 Phrase ReportWriter::describePeriod(TimeRange time) const {
     return phrase("{0} to {1} ({2})", formatTime(time.from), formatTime(time.until),
                   base::formatDuration(time.length(), base::DurationStyle::TwoUnits));
+}
+
+Phrase ReportWriter::describeState(const StatePeriod& period, bool isLast) const {
+    if (isLast) {
+        return phrase("since {0} (at least {1})", formatTime(period.time.from),
+                      base::formatDuration(period.observed, base::DurationStyle::TwoUnits));
+    }
+    return phrase("{0} to {1} ({2})", formatTime(period.time.from), formatTime(period.time.until),
+                  formatObservedDuration(period));
 }
 
 Markup ReportWriter::writeBadge(Severity severity) const {
@@ -300,7 +329,12 @@ Markup ReportWriter::writeStoryEntries(std::size_t number, const RecordedInciden
     const Markup heading =
         linkToIncident(number, text(phrase("[{0}] {1}", number, incident.heading))) + Markup(" ") +
         writeBadge(incident.severity);
-    const std::vector<const FindingSpan*> spans = listMainFindings(incident);
+    std::vector<const FindingSpan*> spans = listMainFindings(incident);
+    // The consequences of an outage, such as its lost servers, would repeat its times.
+    if (isOutage(incident.lead->finding.cause)) {
+        std::erase_if(spans,
+                      [](const FindingSpan* span) { return !isOutage(span->finding.cause); });
+    }
     if (spans.size() == 1 && !incident.hasOwnHeading()) {
         return writeStoryEntry(heading, *incident.lead);
     }
@@ -320,7 +354,8 @@ Markup ReportWriter::writeOutages(std::multimap<base::WallTime, Markup> incident
     std::multimap<base::WallTime, Markup> entries;
     for (const LeaderLane& lane : m_summary.leaders) {
         for (const LeaderInterval& interval : lane.intervals) {
-            if (!interval.isOutage && !isProlongedUnknown(interval)) {
+            const bool lacksLeader = interval.isOutage || isProlongedUnknown(interval);
+            if (!lacksLeader || isCoveredByOutage(m_contents.incidents, lane.site, interval.time)) {
                 continue;
             }
             const Phrase title = interval.isOutage ? phrase("No leader in {0}", lane.site)
@@ -441,8 +476,9 @@ Markup ReportWriter::writeIncident(std::size_t number, const RecordedIncident& i
     const auto writeTitle = [this](const FindingSpan* span) {
         return element("h4", text(span->finding.text));
     };
-    Markup content = element("h3", text(phrase("[{0}] {1}", number, incident.heading)) +
-                                       Markup(" ") + writeBadge(incident.severity));
+    const Markup heading = element("h3", text(phrase("[{0}] {1}", number, incident.heading)) +
+                                             Markup(" ") + writeBadge(incident.severity));
+    Markup content;
     const std::vector<const FindingSpan*> visible = listMainFindings(incident);
     std::vector<const FindingSpan*> remaining = incident.spans;
     for (const FindingSpan* span : visible) {
@@ -466,19 +502,26 @@ Markup ReportWriter::writeIncident(std::size_t number, const RecordedIncident& i
         }
         content += element("details", details);
     }
+    // The first sections have the times of a resolved incident, and its advice no longer applies.
+    if (incident.isResolved()) {
+        content = element("details", element("summary", text(phrase("Details"))) + content);
+    }
     return element("article",
                    {{"id", incidentAnchor(number)}, {"class", severityName(incident.severity)}},
-                   content);
+                   heading + content);
 }
 
 Markup ReportWriter::writeNode(const NodeHistory& node) const {
     std::string tags;
-    for (const auto& [key, value] : node.lane->tags) {
-        base::appendItem(tags, ", ", key + "=" + value);
+    for (const char* key : kPlacementTags) {
+        if (const auto tag = node.lane->tags.find(key); tag != node.lane->tags.end()) {
+            base::appendItem(tags, ", ", tag->first + "=" + tag->second);
+        }
     }
-    const Markup states = writeItems("div", node.problems, [this](const StateInterval& interval) {
-        return text(phrase("{0}: {1}", diagnosis::formatState(interval.state),
-                           describePeriod(interval.time)));
+    const std::vector<StatePeriod> periods = listStatePeriods(node.lane->intervals);
+    const Markup states = writeItems("div", node.problems, [&](const StatePeriod& period) {
+        return text(phrase("{0}: {1}", diagnosis::formatState(period.state),
+                           describeState(period, /*isLast=*/period == periods.back())));
     });
     const Markup incidents = writeItems("span", node.incidents, [](std::size_t number) {
         return linkToIncident(number, Markup(std::to_string(number)));

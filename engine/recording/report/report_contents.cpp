@@ -45,26 +45,20 @@ std::vector<TimeRange> findUnobservedParts(const Summary& summary) {
     return gaps;
 }
 
-std::vector<StateInterval> findProblems(const NodeLane& lane) {
-    std::vector<StateInterval> problems;
-    MemberState previous = MemberState::Left;
-    for (const StateInterval& interval : lane.intervals) {
-        const bool isOldLeave =
-            interval.state == MemberState::Left && previous == MemberState::Left;
-        if (interval.state != MemberState::Unknown) {
-            previous = interval.state;
-            if (interval.state != MemberState::Alive && !isOldLeave) {
-                problems.push_back(interval);
-            }
-        }
+std::vector<StatePeriod> findProblems(const NodeLane& lane) {
+    std::vector<StatePeriod> periods = listStatePeriods(lane.intervals);
+    if (!periods.empty() && periods.front().state == MemberState::Left) {
+        periods.erase(periods.begin());
     }
-    return problems;
+    std::erase_if(periods,
+                  [](const StatePeriod& period) { return period.state == MemberState::Alive; });
+    return periods;
 }
 
 auto rankNode(const NodeHistory& node) {
     std::size_t worst = 0;
-    for (const StateInterval& interval : node.problems) {
-        worst = std::max(worst, rankState(interval.state));
+    for (const StatePeriod& period : node.problems) {
+        worst = std::max(worst, rankState(period.state));
     }
     return std::tuple(worst, node.hasFinding, node.suspicions.size());
 }

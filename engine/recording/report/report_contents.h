@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/recording/timeline/recorded_incident.h"
+#include "engine/recording/timeline/state_periods.h"
 #include "engine/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::recording::report {
@@ -21,9 +22,8 @@ inline constexpr int kMaxLanes = 40;
 /// What happened to one node in the time range.
 struct NodeHistory {
     const NodeLane* lane = nullptr;
-    /// The periods in which the node was not alive, except those in which its state is unknown and
-    /// a leave that precedes the range.
-    std::vector<StateInterval> problems{};
+    /// The periods in which the node was not alive, except a leave that precedes the range.
+    std::vector<StatePeriod> problems{};
     std::vector<base::WallTime> suspicions{};
     /// The numbers of the reported incidents that list the node.
     std::vector<std::size_t> incidents{};

@@ -92,7 +92,8 @@ svg.narrow{display:block}
 .entry,article dl{grid-template-columns:6em minmax(0,1fr)}
 table{font-size:12px}
 th,td{padding-right:8px}}
-@media print{body{max-width:none;padding:0;font-size:11px}}
+@media print{body{max-width:none;padding:0;font-size:11px}
+article>details::details-content{content-visibility:visible}}
 @page{margin:15mm}
 )css";
 

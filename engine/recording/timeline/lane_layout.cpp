@@ -319,7 +319,7 @@ std::vector<std::string> listGroupTags(const Summary& summary) {
 }
 
 std::string suggestGroupTag(const Summary& summary) {
-    for (const char* name : {"zone", "az", "dc", "datacenter", "region", "rack", "role"}) {
+    for (const char* name : kPlacementTags) {
         std::set<std::string_view> values;
         for (const NodeLane& lane : summary.nodes) {
             if (const auto tag = lane.tags.find(name); tag != lane.tags.end()) {

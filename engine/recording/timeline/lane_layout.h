@@ -92,9 +92,13 @@ struct LaneOptions {
 /// would displace other groups.
 std::vector<LaneRow> layOutLanes(const Summary& summary, LaneOptions options);
 
+/// The well-known tags that state where a node runs and what it does, in order of preference.
+inline constexpr std::array kPlacementTags{"zone",   "az",   "dc",  "datacenter",
+                                           "region", "rack", "role"};
+
 /// Returns the tag names of all nodes, sorted, at most 100.
 std::vector<std::string> listGroupTags(const Summary& summary);
-/// Returns a well-known tag, such as "zone", that divides the nodes into a few groups. Returns an
+/// Returns one of kPlacementTags that divides the nodes into a few groups. Returns an
 /// empty string if there is none.
 std::string suggestGroupTag(const Summary& summary);
 

@@ -3,6 +3,7 @@
 #include <QStringList>
 
 #include "engine/recording/timeline/leader_periods.h"
+#include "engine/recording/timeline/state_periods.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/text_format.h"
@@ -19,6 +20,23 @@ QString TimelineText::period(const recording::TimeRange& time) {
 QString TimelineText::describeInterval(const recording::StateInterval& interval) {
     return tr("%1: %2", "state and period")
         .arg(TextFormat::stateLabel(interval.state), period(interval.time));
+}
+
+QString TimelineText::describeState(std::span<const recording::StateInterval> lane,
+                                    const recording::StateInterval& interval) {
+    for (const recording::StatePeriod& whole : recording::listStatePeriods(lane)) {
+        const bool hasInterval =
+            whole.state == interval.state && whole.time.contains(interval.time.from);
+        if (hasInterval && whole.isInterrupted) {
+            const QString time =
+                tr("%1 to %2 (%3)")
+                    .arg(TextFormat::shortTime(whole.time.from),
+                         TextFormat::shortTime(whole.time.until),
+                         translatePhrase(recording::formatObservedDuration(whole)));
+            return tr("%1: %2", "state and period").arg(TextFormat::stateLabel(whole.state), time);
+        }
+    }
+    return describeInterval(interval);
 }
 
 QString TimelineText::describeShares(const recording::StateShares& shares) {
@@ -127,9 +145,10 @@ QString TimelineText::describeRow(const recording::LaneRow& row) {
     for (auto it = row.intervals.rbegin(); it != row.intervals.rend() && parts.size() < kMaxParts;
          ++it) {
         if (it->state != diagnosis::MemberState::Alive || it == row.intervals.rbegin()) {
-            parts << describeInterval(*it);
+            parts << describeState(row.intervals, *it);
         }
     }
+    parts.removeDuplicates();
     for (auto it = row.leaders.rbegin(); it != row.leaders.rend() && parts.size() < kMaxParts;
          ++it) {
         parts << describeLeader(*it);

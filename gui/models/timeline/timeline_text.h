@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QString>
+#include <span>
 
 #include "engine/recording/timeline/incident_bands.h"
 #include "engine/recording/timeline/lane_layout.h"
@@ -16,6 +17,9 @@ public:
     /// Formats a period, as in "03:12:41 to 03:14:02 (1 min 21 s)".
     static QString period(const recording::TimeRange& time);
     static QString describeInterval(const recording::StateInterval& interval);
+    /// Describes an entry of `lane` together with its continuations before and after a gap.
+    static QString describeState(std::span<const recording::StateInterval> lane,
+                                 const recording::StateInterval& interval);
     static QString describeShares(const recording::StateShares& shares);
     /// Returns the name of the leader, "No leader" or "Leader unknown".
     static QString leaderLabel(const recording::LeaderInterval& interval);

@@ -125,9 +125,10 @@ QString describeLanePosition(const TimelineScene& scene, const recording::LaneRo
     constexpr qsizetype kMaxLines = 8;
     for (const recording::StateInterval& interval : row.intervals) {
         if (overlaps(interval.time, reach) && lines.size() < kMaxLines) {
-            lines << TimelineText::describeInterval(interval);
+            lines << TimelineText::describeState(row.intervals, interval);
         }
     }
+    lines.removeDuplicates();
     for (const recording::StateShares& shares : row.shares) {
         if (overlaps(shares.time, reach) && lines.size() < kMaxLines) {
             lines << TimelineText::describeShares(shares);

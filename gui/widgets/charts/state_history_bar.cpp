@@ -74,7 +74,7 @@ void StateHistoryBar::setRecording(const NodeHistory& history) {
 QString StateHistoryBar::describeInterval(std::size_t i) const {
     const recording::StateInterval& interval = m_history.intervals[i];
     if (m_isRecording || m_incarnations[i] == 0) {
-        return TimelineText::describeInterval(interval);
+        return TimelineText::describeState(m_history.intervals, interval);
     }
     return tr("%1 for %3 starting at %2, incarnation %4")
         .arg(TextFormat::stateLabel(interval.state), TextFormat::timeOfDay(interval.time.from),
@@ -91,6 +91,7 @@ QString StateHistoryBar::accessibleSummary() const {
     for (std::size_t i = count; i-- > count - std::min(count, kMaxDescribedSpans);) {
         parts << describeInterval(i);
     }
+    parts.removeDuplicates();
     return parts.join(QStringLiteral("; "));
 }
 

@@ -76,7 +76,7 @@ TEST_F(IncidentReport, ContainsFindingsAffectedNodesAndGaps) {
     for (const char* text :
          {"2026-01-31 12:00:00 UTC to 2026-01-31 13:00:00 UTC", "<svg", "[1] Node down: web-1",
           "<li>Connection refused</li>", "Restart the agent.",
-          "dead: 12:10:00 to 13:00:00 (50 min 00 s)", "Not observed: 12:20:00 to 12:25:00",
+          "dead: since 12:10:00 (at least 50 min 00 s)", "Not observed: 12:20:00 to 12:25:00",
           "highest p99: 7.0 ms", "web-2", "contains node names, addresses and tag values"}) {
         EXPECT_TRUE(has(text)) << text;
     }
@@ -99,12 +99,50 @@ TEST_F(IncidentReport, DurationOmitsTheTimeWithoutObservation) {
     EXPECT_TRUE(has("<b>12 min 00 s</b>")) << "the lost connection itself was observed";
 }
 
+TEST_F(IncidentReport, OnlyAnotherStateEndsAState) {
+    using enum MemberState;
+    summary.nodes = {{"a",
+                      "",
+                      {},
+                      {{between(0s, 1min), Alive},
+                       {between(1min, 1min + 54s), Left},
+                       {between(3min, 10min), Left}}},
+                     {"b",
+                      "",
+                      {},
+                      {{between(0s, 1min), Suspect},
+                       {between(1min, 2min), Dead},
+                       {between(2min, 5min), Unknown},
+                       {between(5min, 7min), Dead},
+                       {between(7min, 1h), Alive}}}};
+    render();
+    expectInOrder({"suspect: 12:00:00 to 12:01:00 (1 min 00 s)",
+                   "dead: 12:01:00 to 12:07:00 (at least 3 min 00 s)</div> </td>",
+                   "left: since 12:01:00 (at least 7 min 54 s)</div> </td>"});
+}
+
+TEST_F(IncidentReport, ListsOnlyThePlacementTags) {
+    addDeadNode("a");
+    summary.nodes[0].tags = {{"role", "consul"}, {"dc", "eu"}, {"vsn_min", "2"}, {"id", "6ba7"}};
+    render();
+    EXPECT_TRUE(has(">dc=eu, role=consul<"));
+}
+
+TEST_F(IncidentReport, CollapsesTheDetailsOfResolvedIncidents) {
+    addDeadNode("a");
+    render();
+    EXPECT_FALSE(has("<details"));
+    summary.findings[0].isResolved = true;
+    render();
+    expectInOrder({"<h3>[1] Node down: a", "<details><summary>Details", "<dt>Start", "</details>"});
+}
+
 TEST_F(IncidentReport, UsesTheSameStateNamesForConsul) {
     addDeadNode("web-1");
     summary.nodes.push_back(
         {"web-2", "10.0.0.2:7946", {{"role", "node"}, {"dc", "dc1"}, {"id", "2"}}, {}});
     render();
-    EXPECT_TRUE(has("dead: 12:10:00"));
+    EXPECT_TRUE(has("dead: since 12:10:00"));
     EXPECT_TRUE(has(">dead</text>")) << "the legend";
     EXPECT_FALSE(has(">failed</text>"));
 }
@@ -117,7 +155,7 @@ TEST_F(IncidentReport, EscapesAllTextFromPeersAndFiles) {
     finding.advice = base::verbatim(hostile);
     finding.id = hostile;
     summary.nodes[0].address = info.clusterName = info.writerVersion = hostile;
-    summary.nodes[0].tags = {{hostile, hostile}};
+    summary.nodes[0].tags = {{hostile, hostile}, {"zone", hostile}};
     render();
     EXPECT_TRUE(has("&quot;&gt;&lt;/title&gt;&lt;script src=//x&gt;&amp;amp;\\xff\\x1b"));
     for (const char* text : {"<script", "\"></title>", "\xff", "\x1b", "\xe2\x80\xae", "http:"}) {
@@ -168,16 +206,33 @@ TEST_F(IncidentReport, ListsThePeriodsOfTheLeaderLaneAmongTheOutages) {
     outage.cause = test::findCause("no-quorum");
     outage.subject = "dc1";
     outage.text = base::verbatim("No quorum");
-    summary.leaders = {{"dc1", {{between(30min - 20s, 40min), "", /*isOutage=*/true}}},
+    summary.leaders = {{"dc1",
+                        {{between(30min - 20s, 40min), "", /*isOutage=*/true},
+                         {between(50min, 51min), "", /*isOutage=*/true},
+                         {between(55min, 56min)}}},
                        {"dc2", {{between(31min, 31min + 13s), "", /*isOutage=*/true}}},
                        {"dc3", {{between(32min, 32min + 43s)}}},
                        {"dc4", {{between(33min, 33min + 29s)}}}};
     render();
     expectInOrder(
         {"Outages", "No leader in dc2", "about 10 s", "Leader unknown in dc3", "about 40 s"});
-    expectInOrder({"Outages", "No leader in dc1", "No quorum", "No leader in dc2"});
+    expectInOrder({"Outages", "No quorum", "No leader in dc2", "No leader in dc1", "12:55:00"});
+    EXPECT_FALSE(has("12:29:40")) << "the finding is the row of this outage";
     EXPECT_FALSE(has("No leader in dc3"));
     EXPECT_FALSE(has("in dc4"));
+}
+
+TEST_F(IncidentReport, OutageHasNoRowsForItsConsequences) {
+    for (const char* code : {"no-quorum", "server-lost"}) {
+        diagnosis::Finding& finding = addResolved(between(30min, 40min));
+        finding.cause = test::findCause(code);
+        finding.id = code;
+        finding.text = base::verbatim(std::string("title ") + code);
+    }
+    render();
+    ASSERT_FALSE(has("[2]"));
+    expectInOrder({"[1] title no-quorum", "<article", "title server-lost"});
+    EXPECT_GT(html.find("title server-lost"), html.find("<svg"));
 }
 
 TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
@@ -189,7 +244,7 @@ TEST_F(IncidentReport, EachOutageOfAnIncidentHasItsOwnTimeAndAdvice) {
         outage.advice = base::verbatim("advice " + name);
     }
     render();
-    EXPECT_FALSE(has("[2]") || has("<details") || has(">4 min"));
+    EXPECT_FALSE(has("[2]") || has("more finding") || has(">4 min"));
     expectInOrder({"12:10:00", "title 10", "12:13:00", "title 13", "<article", "<h4>title 10",
                    "12:10:00", "advice 10", "<h4>title 13", "12:13:00", "advice 13"});
 }
@@ -256,10 +311,10 @@ TEST_F(IncidentReport, TimesAcrossMidnightHaveADateOnlyInALongRange) {
     addDeadNode("a");
     summary.range = between(5min, 12h + 1min);
     render();
-    EXPECT_TRUE(has("dead: 12:10:00"));
+    EXPECT_TRUE(has("dead: since 12:10:00"));
     summary.range = between(0s, 30h);
     render();
-    EXPECT_TRUE(has("dead: 2026-01-31 12:10:00"));
+    EXPECT_TRUE(has("dead: since 2026-01-31 12:10:00"));
 }
 
 TEST_F(IncidentReport, InfoFindingHasNoBandAndNoCode) {

@@ -5,6 +5,7 @@
 #include <QTextDocumentFragment>
 
 #include "engine/recording/report/report.h"
+#include "engine/recording/timeline/state_periods.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/map/cluster_map.h"
@@ -26,6 +27,11 @@ public:
     Values headlineCounts() const {
         return matchAll(headlineText(), R"(all (?<value>\d+) nodes (?<key>alive))");
     }
+    /// Empty unless the status is healthy.
+    QString headlineLeader() const {
+        return matchAll(headlineText(), R"(alive, (?<key>leader) (?<value>[\w-]+))")
+            .value("leader");
+    }
     Values toolBarCounts() const {
         return parseCounts(m_app.find<QWidget>("stateCounts").accessibleName());
     }
@@ -39,6 +45,23 @@ public:
                 parseState(table.index(row, NodeTableModel::StateColumn).data().toString());
         }
         return states;
+    }
+    /// Returns the cells of the Raft column by the name of the node. Empty if the column is absent.
+    Values tableRaftRoles() const {
+        Values roles;
+        const NodeTableModel& table = bridge().nodes();
+        for (int column = 0; column < table.columnCount(); ++column) {
+            if (table.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString() != "Raft" ||
+                !table.hasColumnData(column)) {
+                continue;
+            }
+            for (int row = 0; row < table.rowCount(); ++row) {
+                const auto name = table.index(row, 0).data(NodeTableModel::NodeNameRole);
+                roles[name.value<NodeName>().escaped()] =
+                    table.index(row, column).data().toString();
+            }
+        }
+        return roles;
     }
     Values tableCounts() const {
         Values counts;
@@ -200,12 +223,18 @@ public:
     Values timelinePeriods() const {
         Values periods;
         for (const recording::LaneRow& row : showTimeline().rows) {
-            for (const recording::StateInterval& interval : row.intervals) {
-                addPeriod(periods, toText(row.name), memberStateName(interval.state),
-                          toText(interval.time.from));
+            for (const recording::StatePeriod& period :
+                 recording::listStatePeriods(row.intervals)) {
+                addPeriod(periods, toText(row.name), memberStateName(period.state),
+                          toText(period.time.from));
             }
         }
         return periods;
+    }
+    /// Returns the intervals of the first leader lane.
+    std::vector<recording::LeaderInterval> timelineLeaders() const {
+        const std::vector<recording::LaneRow>& rows = showTimeline().rows;
+        return rows.empty() ? std::vector<recording::LeaderInterval>() : rows.front().leaders;
     }
     /// Has only the warnings and the critical incidents.
     Values timelineIncidents() const { return describeIncidents(listBands()); }
@@ -218,7 +247,7 @@ public:
         return counts;
     }
     Values reportPeriods() const {
-        static const QRegularExpression period(R"(<div>(\w+): (\S+) to )");
+        static const QRegularExpression period(R"(<div>(\w+): (?:since )?(\S+) )");
         Values periods;
         const Values cells = readReportNodes(R"(<td class="states">(?<value>.*?)</td>)");
         for (const auto& [node, cell] : cells.asKeyValueRange()) {
@@ -228,6 +257,8 @@ public:
         }
         return periods;
     }
+    /// Returns true if the lane or the list of outages states that there was no leader.
+    bool reportHasLeaderlessPeriod() const { return renderReport().contains(">No leader"); }
     /// Returns the severity and the heading of each incident.
     QStringList reportIncidents() const {
         static const QRegularExpression heading(

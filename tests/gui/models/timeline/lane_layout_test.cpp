@@ -118,6 +118,18 @@ private Q_SLOTS:
         QVERIFY(row.suspicions == std::vector{at(15)});
     }
 
+    void describesAStateOnceAcrossAGap() {
+        const auto at = SummaryBuilder::at;
+        const swimscope::recording::LaneRow row{.key = "node a",
+                                                .name = "a",
+                                                .intervals = {{{at(0), at(10)}, State::Alive},
+                                                              {{at(10), at(64)}, State::Left},
+                                                              {{at(100), at(200)}, State::Left}}};
+        const QString description = TimelineText::describeRow(row);
+        QCOMPARE(description.count("left:"), 1);
+        QVERIFY2(description.contains("(at least 2 min 34 s)"), qPrintable(description));
+    }
+
     void suggestsATagThatDividesTheCluster() {
         QCOMPARE(suggestGroupTag(twoZones(3).build()), "zone");
         QCOMPARE(suggestGroupTag(twoZones(1).build()), "");
