@@ -99,6 +99,16 @@ public:
         return results;
     }
 
+    /// Returns a name, "none" or "unknown" by the name of the site.
+    Values cliLeaders() const {
+        Values leaders = matchAll(toText(cli::poolsText(status().pools)),
+                                  R"(Raft in (?<key>\w+): (leader )?(?<value>no leader|[^,\n]+))");
+        for (QString& leader : leaders) {
+            leader.replace("no leader", "none");
+        }
+        return leaders;
+    }
+
     /// Returns false while the metrics omit the nodes.
     bool hasNodeMetrics() const { return m_state.isUp(); }
     Values metricsHealth() const {
@@ -118,6 +128,8 @@ public:
     }
     /// Omits the nodes that are alive or have left.
     Values metricsStates() const { return readLabel("node_verdict", "node", "verdict"); }
+    /// Returns "1" or "0" by the name of the site. Omits a site whose leader is unknown.
+    Values metricsLeaders() const { return readMetric("raft_has_leader", "datacenter"); }
     int metricsSuspicionCount() const {
         return readMetric("node_changes_total", "kind").value("suspected").toInt();
     }
@@ -128,6 +140,16 @@ public:
             incident += ' ' + titles[id].toLower();
         }
         return incidents;
+    }
+    /// Returns the labels that identify each alert about a lost quorum.
+    QStringList metricsQuorumAlerts() const {
+        QStringList alerts;
+        for (const Values& labels : readSeries("finding_active")) {
+            if (labels["cause"] == "no-quorum") {
+                alerts << labels["severity"] + ' ' + labels["id"] + labels["node"] + labels["role"];
+            }
+        }
+        return alerts;
     }
     /// Returns the start of the leading finding by the ID of the incident.
     Values metricsStarts() const {

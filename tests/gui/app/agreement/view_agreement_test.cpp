@@ -12,6 +12,7 @@
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/pages/console/message_composer.h"
 #include "tests/gui/app/agreement/cluster_pair.h"
+#include "tests/gui/app/agreement/leader_run.h"
 #include "tests/gui/app/agreement/window_views.h"
 #include "tests/gui/support/test_program.h"
 
@@ -518,6 +519,47 @@ private Q_SLOTS:
             qInfo().noquote() << "Steps:\n" + run.steps().join('\n') + "\nErrors:\n" + errors;
             QFAIL("Views disagree with each other or with the simulator");
         }
+    }
+
+    void leaderIsUnknownOnTheMinoritySide_data() {
+        QTest::addColumn<bool>("isLeaderInMinority");
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= 3; ++seed) {
+            QTest::addRow("with a follower, seed %d", seed) << false << seed;
+            QTest::addRow("with the leader, seed %d", seed) << true << seed;
+        }
+    }
+
+    void leaderIsUnknownOnTheMinoritySide() {
+        using namespace swimscope::gui::test::agreement;
+        QFETCH(bool, isLeaderInMinority);
+        QFETCH(int, seed);
+        LeaderRun run(static_cast<std::uint64_t>(seed));
+        QCOMPARE(run.observe(6s), toText(run.site().leader()));
+
+        const auto separatedAt = run.now();
+        run.site().separate(isLeaderInMinority ? ConsulSite::kLeader : ConsulSite::kFollower);
+        QCOMPARE(run.observe(60s), "unknown");
+        QVERIFY(!run.site().leader().empty());
+        QVERIFY(run.findEndOfFirstLeader() < separatedAt + ConsulSite::kElectionTime);
+        const QStringList alerts = run.quorumAlerts();
+        QCOMPARE(alerts.size(), 1);
+        QVERIFY(alerts.front().startsWith("critical"));
+
+        run.site().heal();
+        QCOMPARE(run.observe(45s), toText(run.site().leader()));
+        QVERIFY(!run.hasLeaderlessPeriod());
+        QCOMPARE(run.quorumAlerts(), alerts);
+        QCOMPARE(run.errors(), QString());
+    }
+
+    void leaderIsAbsentAfterMostServersHaveExited() {
+        using namespace swimscope::gui::test::agreement;
+        LeaderRun run(/*seed=*/1);
+        run.site().killMajority();
+        QCOMPARE(run.observe(45s), "none");
+        QVERIFY(run.hasLeaderlessPeriod());
+        QCOMPARE(run.errors(), QString());
     }
 
     /// Fails if a check has never had a value, because a reader no longer finds its text.
