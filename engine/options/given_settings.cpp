@@ -18,14 +18,14 @@ base::Status addAgentSeeds(GivenSettings& given, session::AgentDescription& desc
     session::SettingValues& values = given.values;
     if (values.contains("kube") || values.contains("file")) {
         omitAgent(description);
-        description.peers.clear();
+        description.agent.joinAddresses.clear();
         description.port.reset();
         return {};
     }
     // The address is the default recipient of `send`, so the user must choose it.
     if (given.route == session::SettingRoute::Send) {
         omitAgent(description);
-        description.peers.clear();
+        description.agent.joinAddresses.clear();
         return {};
     }
     // A join through an agent that is outside its cluster would merge the two.
@@ -41,13 +41,12 @@ base::Status addAgentSeeds(GivenSettings& given, session::AgentDescription& desc
         }
         if (!isAboutAgent || joins || given.route == session::SettingRoute::Poll) {
             omitAgent(description);
+            description.agent.joinAddresses.clear();
         }
-        description.peers = description.addPort(values["seeds"]);
-        values["seeds"] = description.listSeeds();
-        description.peers.clear();
+        values["seeds"] = description.listSeeds(values["seeds"]);
         return {};
     }
-    if (joins && !description.peers.empty()) {
+    if (joins && !description.agent.joinAddresses.empty()) {
         omitAgent(description);
     }
     if (description.listSeeds().empty()) {

@@ -68,6 +68,15 @@ enum class PollScope : std::uint8_t {
     Wide,    ///< As many nodes as the rate limit allows in a few seconds.
     Narrow,  ///< A small rotating sample, because nothing has changed recently.
 };
+/// The addresses for which a seed has stood in one round.
+struct SeedAddresses {
+    /// As in PollCluster::seeds.
+    std::string seed;
+    /// Empty if the host name did not resolve.
+    std::vector<base::Endpoint> addresses;
+    /// Why `addresses` is empty.
+    base::LocalizedText error = {};
+};
 /// Progress of a poll round. Exactly one event per round has `done` set.
 struct PollProgress {
     PollerCommandId id = 0;
@@ -88,8 +97,8 @@ struct PollProgress {
     /// Set if rounds are sampled. Member lists received before this time are stale, because they
     /// are old or may predate a change. Later lists are current although they were not refetched.
     std::optional<base::Instant> staleBefore = {};
-    /// "SEED: reason" for each seed whose host name did not resolve. Set only if `done` is set.
-    std::vector<base::Phrase> unresolvedSeeds = {};
+    /// The seeds that are host names, or IP addresses without a known node. Set only with `done`.
+    std::vector<SeedAddresses> seeds = {};
 };
 
 enum class GossipKind : std::uint8_t { Alive, Suspect, Dead, User };

@@ -60,12 +60,11 @@ void configureStatus(const CLI::App& app, PollProgramOptions& options) {
     if (isRunATest || (options.printGossip && !settings.attach())) {
         settings.alwaysPing = true;
     }
-    // A lone node has usually lost its cluster. Further addresses or pods lead to a more specific
-    // finding.
-    const bool hasOneAddress = settings.seeds.size() == 1 && !settings.kube();
+    // A lone node has usually lost its cluster. With pods, a more specific finding reports it.
+    const bool hasAddresses = !settings.seeds.empty() && !settings.kube();
     const bool hasExpectation = app.count("--expect") > 0 || settings.expectedNodes > 0;
     options.isNodeCountGiven = app.count("--expect") > 0 || settings.expectedNodes > 2;
-    if (!options.interval && hasOneAddress && !hasExpectation) {
+    if (!options.interval && hasAddresses && !hasExpectation) {
         settings.expectedNodes = 2;
     }
     if (settings.recording) {

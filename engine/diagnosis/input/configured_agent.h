@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "engine/base/address.h"
 
@@ -30,6 +31,12 @@ struct ConfiguredAgent {
     /// the setting that contains it.
     std::uint16_t replicationFactor = 0;
     std::string replicationSetting = {};
+    /// The literal join addresses, each with a port. They are seeds of the session, and remain
+    /// distinct from the seeds that the user has entered.
+    std::vector<std::string> joinAddresses = {};
+    /// True if the configuration also finds peers in a way that Swimscope does not evaluate, such
+    /// as a template, cloud auto-join or mDNS.
+    bool hasUnknownJoinAddresses = false;
 
     bool operator==(const ConfiguredAgent&) const = default;
 };

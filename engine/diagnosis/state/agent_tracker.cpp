@@ -1,5 +1,7 @@
 #include "engine/diagnosis/state/agent_tracker.h"
 
+#include <algorithm>
+
 #include "engine/diagnosis/status/formatting.h"
 
 namespace swimscope::diagnosis {
@@ -77,6 +79,13 @@ bool AgentTracker::isAgentAddress(const base::Endpoint& address,
     const bool isOtherLocalAddress = !address.ip.isLoopback() && reach.isOnThisHost(address);
     return config.address.ip.isLoopback() && isOtherLocalAddress &&
            address.port == config.address.port;
+}
+
+bool AgentTracker::isJoinAddress(std::string_view seed) const {
+    return std::ranges::any_of(config.joinAddresses, [seed](std::string_view address) {
+        // The polls omit the "NAME/" of a seed.
+        return address.substr(address.find('/') + 1) == seed;
+    });
 }
 
 std::optional<Check> AgentTracker::check(const ViewMatrix& matrix) const {

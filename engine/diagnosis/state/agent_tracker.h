@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string_view>
 
 #include "engine/diagnosis/input/configured_agent.h"
 #include "engine/diagnosis/state/reachability_tracker.h"
@@ -18,6 +19,8 @@ struct AgentTracker {
     /// Returns true if `address` is the agent's, or is the address that the member lists would show
     /// for an agent that is polled on loopback.
     bool isAgentAddress(const base::Endpoint& address, const ReachabilityTracker& reach) const;
+    /// Returns true if a seed of the polls is a join address in the agent's configuration.
+    bool isJoinAddress(std::string_view seed) const;
     /// Returns true if the last poll of the agent's address was refused.
     bool isRefused() const { return failure && failure->error == poller::FetchError::Refused; }
     /// Returns nullopt if the session is not about an agent.

@@ -87,7 +87,8 @@ struct InputVisitor {
         };
         const auto before = summarize();
         store.cadence.handleProgress(event);
-        return before != summarize();
+        const bool haveSeedsChanged = store.seeds.handleProgress(now, event);
+        return haveSeedsChanged || before != summarize();
     }
     bool operator()(const poller::GossipReceived& event) {
         store.suspicions.handleGossip(now, event);
@@ -716,8 +717,9 @@ bool ObservationStore::isUnknownAddress(const base::Endpoint& address) const {
     const auto hasAddress = [&address](const MemberStatus& member) {
         return member.address() == address;
     };
-    if (formerAddresses.contains(address) ||
-        std::ranges::none_of(formerAddresses, hasSameVersion)) {
+    const bool isSpare = std::ranges::none_of(formerAddresses, hasSameVersion) &&
+                         !seeds.isOnlyIpVersionOfSeed(address);
+    if (formerAddresses.contains(address) || isSpare) {
         return false;
     }
     return std::none_of(tracker.members().begin(), tracker.members().end(), hasAddress);

@@ -21,6 +21,7 @@
 #include "engine/diagnosis/state/poll_cadence.h"
 #include "engine/diagnosis/state/protocol_check_tracker.h"
 #include "engine/diagnosis/state/raft_answers.h"
+#include "engine/diagnosis/state/seed_tracker.h"
 
 namespace swimscope::diagnosis {
 
@@ -123,6 +124,7 @@ struct ObservationStore {
     std::uint32_t expectedNodeCount = 0;
     /// Addresses at which nodes have responded or were listed earlier. At most kMaxTracked.
     std::set<base::Endpoint> formerAddresses;
+    SeedTracker seeds;
     AgentTracker agent;
     PodTracker pods;
     RaftAnswers raft;

@@ -207,7 +207,7 @@ void PollActivity::startRound(base::Instant now) {
     poll.downNodesQueued = false;
     poll.lastWork = now;
     poll.outsideHostsPolled = 0;
-    poll.unresolvedSeeds.clear();
+    poll.seeds.clear();
     const bool isFirst = ++poll.rounds == 1;
     m_sampler.beginRound(
         now, poll.command.interval,
@@ -253,6 +253,9 @@ void PollActivity::addSeed(const std::string& text) {
         if (target.name.empty()) {
             target.name = nameAtAddress(target.address);
         }
+        if (target.name.empty()) {
+            m_poll->seeds.push_back({text, {target.address}});
+        }
         addSeed(target);
     } else {
         m_seedLookups.add(resolveSeed(text, *seed));
@@ -279,9 +282,10 @@ io::Task<> PollActivity::resolveSeed(std::string text, base::Seed seed) {
         for (const base::Endpoint& address : *addresses) {
             addSeed(PollTarget{address, seed.name});
         }
+        m_poll->seeds.push_back({text, *addresses});
     } else {
         m_poll->round->addUnusable(text, addresses.error());
-        m_poll->unresolvedSeeds.push_back(base::phrase("{0}: {1}", text, addresses.error()));
+        m_poll->seeds.push_back({text, {}, addresses.error()});
     }
     m_advance.request();
 }
@@ -437,7 +441,7 @@ void PollActivity::endRoundIfComplete(base::Instant now) {
     if (done.staleBefore) {
         context().knownMembers.removeViewsBefore(*done.staleBefore);
     }
-    done.unresolvedSeeds = std::move(poll.unresolvedSeeds);
+    done.seeds = std::move(poll.seeds);
     done.done = true;
     const std::unique_ptr<PollRound> round = std::move(poll.round);
     context().emitEvent(done);

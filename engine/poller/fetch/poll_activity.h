@@ -52,7 +52,7 @@ private:
         /// True once this round's fetches from live nodes have finished and the fetches that
         /// recheck dead, left and reaped nodes have been queued.
         bool downNodesQueued = false;
-        std::vector<base::Phrase> unresolvedSeeds;
+        std::vector<SeedAddresses> seeds;
         /// Time of the round's last response or failure, from which the interval until the next
         /// round is measured. Timeouts do not update it, so that unresponsive nodes do not lengthen
         /// the interval.

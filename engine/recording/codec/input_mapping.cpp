@@ -59,6 +59,12 @@ void map(Mapper& mapper, pb::FetchFailed& pb, poller::FetchFailed& value) {
     PB_FIELD(presumed_down, presumedDown);
 }
 
+void map(Mapper& mapper, pb::SeedAddresses& pb, poller::SeedAddresses& value) {
+    PB_FIELD(seed, seed);
+    PB_REPEATED(addresses, addresses);
+    PB_FIELD(error, error);
+}
+
 void map(Mapper& mapper, pb::PollProgress& pb, poller::PollProgress& value) {
     PB_FIELD(id, id);
     PB_DELTA(round, round);
@@ -71,7 +77,7 @@ void map(Mapper& mapper, pb::PollProgress& pb, poller::PollProgress& value) {
     PB_FIELD(elapsed, elapsed);
     PB_FIELD(interval, interval);
     PB_FIELD(scope, scope);
-    PB_REPEATED(unresolved_seeds, unresolvedSeeds);
+    PB_REPEATED_MESSAGE(seeds, seeds);
     if (mapper.isPresent(pb.has_stale_before(), value.staleBefore)) {
         PB_DELTA(stale_before, staleBefore.value());
     }
@@ -338,6 +344,8 @@ void map(Mapper& mapper, pb::ConfiguredAgent& pb, diagnosis::ConfiguredAgent& va
     PB_FIELD(http_port, httpPort);
     PB_FIELD(replication_factor, replicationFactor);
     PB_FIELD(replication_setting, replicationSetting);
+    PB_REPEATED(join_addresses, joinAddresses);
+    PB_FIELD(has_unknown_join_addresses, hasUnknownJoinAddresses);
 }
 
 void map(Mapper& mapper, pb::Pod& pb, diagnosis::Pod& value) {

@@ -42,6 +42,12 @@ std::string removeServiceLookup(const std::string& address) {
     return address.starts_with("dnssrv") && !name.starts_with('_') ? name : address;
 }
 
+void appendIfNew(std::vector<std::string>& addresses, const std::string& address) {
+    if (!std::ranges::contains(addresses, address)) {
+        addresses.push_back(address);
+    }
+}
+
 class AgentConfigReader {
 public:
     explicit AgentConfigReader(const AgentHost& host) : m_host(host) {}
@@ -329,11 +335,16 @@ private:
                 const bool isList = schema.isYaml && !isTemplate(value);
                 const std::vector<std::string> whole{value};
                 for (const std::string& address : isList ? base::splitAddresses(whole) : whole) {
-                    addPeer(name, removeServiceLookup(address));
+                    if (!addPeer(name, removeServiceLookup(address))) {
+                        m_result.agent.hasUnknownJoinAddresses = true;
+                    }
                 }
             }
         }
-        if (m_result.peers.empty() && !selectSetting(schema.joins).empty()) {
+        if (!selectSetting(schema.discoveries).empty()) {
+            m_result.agent.hasUnknownJoinAddresses = true;
+        }
+        if (m_result.agent.joinAddresses.empty() && !selectSetting(schema.joins).empty()) {
             addNote(
                 base::phrase("No join address is usable. To check that the agent is in the right "
                              "cluster, give the address of a peer."));
@@ -344,24 +355,29 @@ private:
         }
     }
 
-    void addPeer(const std::string& name, const std::string& address) {
+    /// Returns false if the address was skipped.
+    bool addPeer(const std::string& name, const std::string& address) {
         if (address.find("provider=") != address.npos) {
             addNote(base::phrase("Skipped a cloud auto-join entry of {0}.", name));
-            return;
+            return false;
         }
         // memberlist completes a join address with the port of the joining agent.
         const auto seed = base::parseSeed(address, m_result.port.value_or(0));
         if (!seed || !isLiteralAddress(address)) {
             skipValue(name, address);
-        } else if (m_result.peers.size() == kMaxAgentSeeds) {
+            return false;
+        }
+        std::vector<std::string>& peers = m_result.agent.joinAddresses;
+        if (peers.size() == kMaxAgentSeeds) {
             addNote(
                 base::phrase("Skipped the join addresses after the first {0}.", kMaxAgentSeeds));
-        } else if (seed->port != 0) {
-            const std::string complete = m_result.addPort({address}).front();
-            if (std::ranges::count(m_result.peers, complete) == 0) {
-                m_result.peers.push_back(complete);
-            }
+            return false;
         }
+        if (seed->port == 0) {
+            return false;
+        }
+        appendIfNew(peers, m_result.addPort({address}).front());
+        return true;
     }
 
     void readSize(const AgentSchema& schema) {
@@ -521,11 +537,15 @@ AgentHost describeThisHost() {
     return host;
 }
 
-std::vector<std::string> AgentDescription::listSeeds() const {
-    std::vector<std::string> seeds = peers;
+std::vector<std::string> AgentDescription::listSeeds(
+    const std::vector<std::string>& entered) const {
+    std::vector<std::string> seeds = addPort(entered);
+    for (const std::string& address : agent.joinAddresses) {
+        appendIfNew(seeds, address);
+    }
     for (const base::Endpoint& address : {agent.address, otherListener}) {
-        if (!address.ip.empty() && std::ranges::count(seeds, address.toString()) == 0) {
-            seeds.push_back(address.toString());
+        if (!address.ip.empty()) {
+            appendIfNew(seeds, address.toString());
         }
     }
     return seeds;
@@ -567,7 +587,7 @@ std::vector<base::Phrase> AgentDescription::describe() const {
         values.push_back(
             base::phrase("replication factor {0}", std::to_string(agent.replicationFactor)));
     }
-    if (!peers.empty()) {
+    if (const std::vector<std::string>& peers = agent.joinAddresses; !peers.empty()) {
         values.push_back(base::plural(peers.size(), "the join address {0}",
                                       "the join addresses {0}", base::formatList(peers)));
     }

@@ -34,8 +34,6 @@ struct AgentDescription {
     bool isRunningHere = false;
     /// That listener, if the agent advertises an address that the host lacks. Otherwise empty.
     base::Endpoint otherListener;
-    /// The literal join addresses. Each has a port.
-    std::vector<std::string> peers;
     /// The configured gossip port or the product's default. Unset if it cannot be determined.
     std::optional<std::uint16_t> port;
     /// Primary key first.
@@ -53,8 +51,9 @@ struct AgentDescription {
     /// One sentence for each skipped setting. A note quotes no value other than an address.
     std::vector<base::Phrase> notes;
 
-    /// Returns the peers, followed by the addresses of the agent.
-    std::vector<std::string> listSeeds() const;
+    /// Returns the addresses that the user has `entered`, with their ports, followed by the join
+    /// addresses and the addresses of the agent.
+    std::vector<std::string> listSeeds(const std::vector<std::string>& entered = {}) const;
     /// Splits `addresses` with splitAddresses(), and adds `port` where a port is missing.
     std::vector<std::string> addPort(const std::vector<std::string>& addresses) const;
     /// Returns a sentence about the values, without the text of a key, followed by the notes.

@@ -5,8 +5,8 @@
 namespace swimscope::session {
 
 bool AgentSchema::hasSetting(const std::string& setting) const {
-    for (const Names* names : {&binds, &advertises, &joins, &aloneSettings, &replicationFactors,
-                               &ringStores, &markers}) {
+    for (const Names* names : {&binds, &advertises, &joins, &discoveries, &aloneSettings,
+                               &replicationFactors, &ringStores, &markers}) {
         if (std::ranges::count(*names, setting) > 0) {
             return true;
         }
@@ -56,6 +56,7 @@ std::span<const AgentSchema> listAgentSchemas() {
          .binds = {"bind"},
          .advertises = {"advertise"},
          .joins = {"retry_join", "start_join"},
+         .discoveries = {"discover"},
          .extendedLists = {"retry_join", "start_join"},
          .key = "encrypt_key",
          .keyring = "keyring_file",

@@ -31,6 +31,8 @@ struct AgentSchema {
     Names advertises{};
     /// All of these lists apply.
     Names joins{};
+    /// The settings that make the agent find peers without a join address.
+    Names discoveries{};
     /// The lists that a later file extends. It replaces any other setting.
     Names extendedLists{};
     std::string key{};

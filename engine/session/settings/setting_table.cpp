@@ -321,6 +321,16 @@ Codec bindAgentField(Value diagnosis::ConfiguredAgent::* member, const Format& f
         });
 }
 
+Codec bindAgentList(std::vector<std::string> diagnosis::ConfiguredAgent::* member) {
+    const auto parse = [member](const SettingValue& texts, const std::string&,
+                                LiveSettings& settings) {
+        settings.agent.*member = texts;
+        return base::Status();
+    };
+    return {Type::List, parse,
+            [member](const LiveSettings& settings) { return settings.agent.*member; }};
+}
+
 /// The row must apply only to the source `Owner`.
 template <typename Owner, typename Value, typename Format>
 Codec bindSourceField(Value Owner::* member, const Format& format) {
@@ -764,6 +774,14 @@ std::vector<Setting> makeAgentRows() {
          .sources = kEngines},
         {.key = "agent_name",
          .codec = bindAgentField(&Agent::name, kText),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_join_addresses",
+         .codec = bindAgentList(&Agent::joinAddresses),
+         .routes = kRemote,
+         .sources = kEngines},
+        {.key = "agent_has_unknown_join_addresses",
+         .codec = bindAgentField(&Agent::hasUnknownJoinAddresses, kFlag),
          .routes = kRemote,
          .sources = kEngines},
         {.key = "agent_supplies_keys",

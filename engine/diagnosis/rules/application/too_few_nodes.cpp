@@ -1,3 +1,6 @@
+#include <algorithm>
+
+#include "engine/diagnosis/evidence/pools.h"
 #include "engine/diagnosis/rules/application/graceful_restart.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -14,12 +17,36 @@ bool hasOnlySwimscopeNodes(const ClusterSnapshot& snapshot) {
     return true;
 }
 
-Phrase adviseOnLoneNode(const base::Endpoint& advertised) {
+/// Returns true for a member of Consul's WAN pool while another pool is monitored too.
+bool isInAdditionalPool(const RuleContext& context, std::size_t member) {
+    const std::vector<Pool>& pools = context.evidence.pools;
+    const auto listsMember = [&](const Pool& pool) {
+        return pool.isWan && isListedInPool(context, pool, member);
+    };
+    return !std::ranges::all_of(pools, &Pool::isWan) && std::ranges::any_of(pools, listsMember);
+}
+
+bool hasFailedSeed(const RuleContext& context) {
+    const auto isUnknown = [&context](const base::Endpoint& address) {
+        return context.store.isUnknownAddress(address);
+    };
+    const auto isUnresolved = [](const auto& seed) { return seed.second.failure.has_value(); };
+    return std::ranges::any_of(context.store.seeds.all(), isUnresolved) ||
+           std::ranges::any_of(context.store.unreachableAddresses(context.snapshot.now()),
+                               isUnknown);
+}
+
+Phrase adviseOnLoneNode(const RuleContext& context, const base::Endpoint& advertised) {
     if (advertised.ip.isLoopback()) {
         return phrase(
             "Check the node's bind, advertise and join addresses, because other hosts cannot reach "
             "{0}. If the node is meant to run alone, set the expected nodes to 1.",
             advertised.toString());
+    }
+    if (hasFailedSeed(context)) {
+        return phrase(
+            "Check the node's join addresses and its log. Swimscope has found no second node at "
+            "the other addresses either.");
     }
     return phrase(
         "Check the node's join addresses, and give Swimscope the address of a second node. "
@@ -32,6 +59,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     if (expected == 0 || snapshot.responderCount() == 0 || !snapshot.hasCompletedRound()) {
         return;
     }
+    const bool requiresOnlyPeer = expected == 2;
     const bool countsSwimscopeNodes = hasOnlySwimscopeNodes(snapshot);
     std::size_t alive = 0;
     base::Endpoint lastAlive;
@@ -41,6 +69,10 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
         if (status.isSwimscopeNode() && !countsSwimscopeNodes) {
+            continue;
+        }
+        // A server's own entry in the WAN pool is not its peer.
+        if (requiresOnlyPeer && isInAdditionalPool(context, member)) {
             continue;
         }
         if (isRestartExpected(status, snapshot.now())) {
@@ -61,7 +93,6 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     }
     // A minimum of two only requires a peer. A dead peer and a client without a server have
     // findings of their own.
-    const bool requiresOnlyPeer = expected == 2;
     const bool hasOtherFinding = !dead.empty() || hasClient;
     if (alive >= expected || (requiresOnlyPeer && hasOtherFinding)) {
         return;
@@ -70,7 +101,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     if (requiresOnlyPeer && alive == 1) {
         finding.text(phrase("Too few nodes: 1 node without a peer"))
             .evidence(phrase("No member list has a second live node"))
-            .advice(adviseOnLoneNode(lastAlive));
+            .advice(adviseOnLoneNode(context, lastAlive));
     } else {
         finding.text(phrase("Too few nodes: {0} alive, {1} expected", alive, expected))
             .evidence(phrase("Gossip cannot show a node that has never joined"))

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/base/seed.h"
 #include "engine/diagnosis/evidence/host_link_evidence.h"
 #include "engine/diagnosis/rules/rule.h"
 
@@ -121,6 +122,48 @@ bool isReportedAgent(const RuleContext& context, const base::Endpoint& address) 
     return agent.isRefused();
 }
 
+Phrase adviseOnFailedSeeds(const RuleContext& context, const std::vector<std::string>& names) {
+    const auto allFailWith = [&](poller::FetchError error) {
+        return std::ranges::all_of(names, [&](const std::string& name) {
+            return context.snapshot.reachability().find(name)->failsWith(error);
+        });
+    };
+    if (allFailWith(poller::FetchError::Unresponsive)) {
+        return phrase("Check the process at {0}, which accepts connections but sends no data.",
+                      formatList(names));
+    }
+    if (allFailWith(poller::FetchError::Refused)) {
+        return phrase(
+            "Check that a node runs at {0} and listens on that address and port (defaults: {1}). "
+            "No member list has a node there.",
+            formatList(names), context.products().formatGossipPorts());
+    }
+    return phrase(
+        "Check that a node runs at {0} and that the firewalls allow the gossip port. No member "
+        "list has a node there.",
+        formatList(names));
+}
+
+/// Returns the failure of an address together with its origin, unless the user has entered it.
+Phrase describeFailedSeed(const RuleContext& context, const Reachability& reach) {
+    const std::string address = reach.address().toString();
+    const std::vector<std::string> seeds = context.store.seeds.findSeeds(reach.address());
+    const auto join = std::ranges::find_if(
+        seeds, [&](const std::string& seed) { return context.store.agent.isJoinAddress(seed); });
+    const bool isJoinAddress = join != seeds.end();
+    std::string subject = address;
+    if (!seeds.empty()) {
+        const std::string& seed = isJoinAddress ? *join : seeds.front();
+        if (const auto parsed = base::parseSeed(seed, reach.address().port);
+            parsed && !parsed->ip) {
+            subject = seed + " (" + address + ")";
+        }
+    }
+    const base::LocalizedText& reason = reach.failure()->reason;
+    return isJoinAddress ? phrase("The agent's join address {0}: {1}", subject, reason)
+                         : phrase("{0}: {1}", subject, reason);
+}
+
 /// Reports the given addresses that have never responded and belong to no known node.
 void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     const ClusterSnapshot& snapshot = context.snapshot;
@@ -138,23 +181,11 @@ void reportUnreachableSeeds(const RuleContext& context, Reporter& out) {
     }
     FindingBuilder& finding = out.add("seeds");
     finding.text(phrase("No node responds at {0}", formatList(names, 2)));
-    const auto acceptsConnections = [&snapshot](const std::string& name) {
-        return snapshot.reachability().find(name)->failsWith(poller::FetchError::Unresponsive);
-    };
-    if (std::ranges::all_of(names, acceptsConnections)) {
-        finding.advice(
-            phrase("Check the process at {0}, which accepts connections but sends no data.",
-                   formatList(names)));
-    } else {
-        finding.advice(
-            phrase("Check that a node runs at {0} and that the firewalls allow the gossip "
-                   "port. No member list has a node there.",
-                   formatList(names)));
-    }
+    finding.advice(adviseOnFailedSeeds(context, names));
     for (const std::string& name : names) {
         const Reachability& reach = *snapshot.reachability().find(name);
         finding.culprit(name)
-            .evidence(phrase("{0}: {1}", name, reach.failure()->reason))
+            .evidence(describeFailedSeed(context, reach))
             .setStartTimeIfEarlier(*reach.failedSince());
         // The protocol check may still reveal a wrong key, label or port.
         if (const auto* protocol = context.store.protocolChecks.find(reach.address());

@@ -101,21 +101,6 @@ void PollSchedule::handleEvent(const poller::PollerEvent& event) {
     }
 }
 
-void PollSchedule::handleProgress(const poller::PollProgress& progress) {
-    m_progress = progress;
-    if (!progress.done) {
-        return;
-    }
-    // If no node responds, the seeds are diagnosed instead.
-    if (progress.answered > 0 && progress.unresolvedSeeds != m_unresolvedSeeds) {
-        m_unresolvedSeeds = progress.unresolvedSeeds;
-        for (const base::Phrase& seed : m_unresolvedSeeds) {
-            m_outbox.notify(events::SessionNotice::Severity::Warning,
-                            base::phrase("Cannot poll {0}", seed));
-        }
-    }
-}
-
 void PollSchedule::tick(base::Instant now, const diagnosis::ClusterStatus& status) {
     const auto isGone = [&status](const auto& seed) {
         const diagnosis::MemberStatus* member = status.find(seed.first);

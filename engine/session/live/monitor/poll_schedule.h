@@ -15,8 +15,8 @@ namespace swimscope::session {
 /// Starts the poll rounds, and passes the symptoms that call for more polls to the poller.
 class PollSchedule {
 public:
-    PollSchedule(const SessionConfig& config, PollerHost& poller, EventOutbox& outbox)
-        : m_config(config), m_poller(poller), m_outbox(outbox) {}
+    PollSchedule(const SessionConfig& config, PollerHost& poller)
+        : m_config(config), m_poller(poller) {}
 
     /// Starts polling if LiveSettings::autoStart is set.
     void start();
@@ -49,7 +49,7 @@ public:
     void checkRecipients(std::vector<std::string> names);
     /// Polls the nodes that lose pings or that piggybacked gossip names.
     void handleEvent(const poller::PollerEvent& event);
-    void handleProgress(const poller::PollProgress& progress);
+    void handleProgress(const poller::PollProgress& progress) { m_progress = progress; }
     /// Widens the rounds if the findings have changed, and occasionally polls their culprits and
     /// the pending nodes.
     void tick(base::Instant now, const diagnosis::ClusterStatus& status);
@@ -61,15 +61,13 @@ private:
 
     const SessionConfig& m_config;
     PollerHost& m_poller;
-    EventOutbox& m_outbox;
     bool m_isStarted = false;
     bool m_isPaused = false;
     bool m_hasRoundRequest = false;
     std::map<std::string, base::Endpoint> m_restoredSeeds;
     std::optional<base::Endpoint> m_localNode;
-    /// The last progress of any round, and the seeds that the last complete round did not resolve.
+    /// The last progress of any round.
     poller::PollProgress m_progress;
-    std::vector<base::Phrase> m_unresolvedSeeds;
     /// ID, cause and state of the warnings and critical findings at the last tick.
     std::set<std::tuple<std::string, diagnosis::CauseCode, diagnosis::FindingState>> m_findings;
     base::Instant m_nextCulpritPoll{};

@@ -234,7 +234,9 @@ TEST(PollProgram, StatusReportsASeedThatDoesNotResolve) {
     // The resolver rejects a label of more than 63 characters without sending a query.
     const std::string name(64, 'x');
     const PollOutput result = run(parseStatus(member.address, {name}));
-    EXPECT_NE(result.errors.find("Cannot poll " + name), std::string::npos) << result.errors;
+    EXPECT_EQ(result.code, 1);
+    EXPECT_NE(result.output.find("Cannot resolve " + name), std::string::npos) << result.output;
+    EXPECT_EQ(result.errors, "");
 }
 
 TEST(PollProgram, ExitsWithThreeAfterAWriteError) {

@@ -66,6 +66,7 @@ TEST(PollOptions, InvalidOptionsExitWithTwo) {
 
 TEST(PollOptions, OnlyASingleStatusRunExpectsAPeer) {
     EXPECT_EQ(parse({"a"}).options->settings.expectedNodes, 2u);
+    EXPECT_EQ(parse({"a", "b", "c"}).options->settings.expectedNodes, 2u);
     EXPECT_EQ(parse({"a", "--expect=0"}).options->settings.expectedNodes, 0u);
     EXPECT_EQ(parse({"a", "--watch=1s"}).options->settings.expectedNodes, 0u);
     EXPECT_EQ(parse({"a"}, PollSubcommand::Members).options->settings.expectedNodes, 0u);

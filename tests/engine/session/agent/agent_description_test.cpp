@@ -51,6 +51,23 @@ TEST_F(DescribedAgent, HasItsLiteralAddressOnAnyHost) {
     EXPECT_TRUE(hasPrinted("This host does not have the agent's address 10.0.0.9.")) << printed;
 }
 
+TEST_F(DescribedAgent, KeepsItsJoinAddressesApartFromTheEnteredOnes) {
+    const AgentDescription agent =
+        describe(R"(server = true retry_join = ["a", "b"] bind_addr = "10.0.0.3")");
+    EXPECT_EQ(agent.listSeeds({"c,b"}), (Texts{"c:8301", "b:8301", "a:8301", "10.0.0.3:8301"}));
+    EXPECT_EQ(agent.agent.joinAddresses, (Texts{"a:8301", "b:8301"}));
+    EXPECT_FALSE(agent.agent.hasUnknownJoinAddresses);
+}
+
+TEST_F(DescribedAgent, MayHaveJoinAddressesThatAreNotLiteral) {
+    for (const char* text :
+         {R"(server = true retry_join = ["provider=aws", "a"])",
+          R"(server = true retry_join = ["{{ GetPrivateIP }}"])", R"({"discover": "web"})"}) {
+        EXPECT_TRUE(describe(text).agent.hasUnknownJoinAddresses) << text;
+    }
+    EXPECT_FALSE(describe("server = true retry_join = []").agent.hasUnknownJoinAddresses);
+}
+
 TEST_F(DescribedAgent, IsAlsoPolledAtItsListenerIfItAdvertisesAForeignAddress) {
     EXPECT_EQ(
         describe(R"(server = true advertise_addr = "10.9.9.9")", "127.0.0.1:8301").listSeeds(),
@@ -107,12 +124,13 @@ TEST_F(DescribedAgent, IgnoresTheCaseOfNamesUnlessItUsesYaml) {
         {R"({"Start_Join": ["d"], "Encrypt_Key": )" + key + "}", "d:7946"}};
     for (const auto& [text, peer] : configs) {
         const AgentDescription agent = describe(text);
-        EXPECT_EQ(agent.peers, Texts{peer}) << text;
+        EXPECT_EQ(agent.agent.joinAddresses, Texts{peer}) << text;
         EXPECT_EQ(agent.keys,
                   std::vector<base::Bytes>{base::toBytes(std::string_view("0123456789abcdef"))})
             << text;
     }
-    EXPECT_EQ(describe("memberlist:\n  Bind_Port: 9\n  join_members: [a]").peers, Texts{"a:7946"});
+    EXPECT_EQ(describe("memberlist:\n  Bind_Port: 9\n  join_members: [a]").agent.joinAddresses,
+              Texts{"a:7946"});
 }
 
 TEST_F(DescribedAgent, LetsALaterZeroValueWinOnlyInConsul) {
