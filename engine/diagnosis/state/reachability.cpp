@@ -79,6 +79,7 @@ void Reachability::updateAddresses(const poller::MemberView& view) {
     const poller::ViewRow* selfRow = view.find(view.observer);
     if (selfRow && selfRow->identity->address() != known.selfReported) {
         known.selfReported = selfRow->identity->address();
+        known.selfReportedAt = view.receivedAt;
         known.advertisedFailures = 0;
     }
     if (selfRow && selfRow->identity->address().isSameAddress(view.address)) {
@@ -261,6 +262,12 @@ bool Reachability::checkInvariants() const {
     const bool isLossRunValid = !m_pings.losses || m_pings.losses->count > 0;
     const bool isAddressValid = !respondsAsAdvertised() || m_fetchedAt;
     return isFailureValid && isLossRunValid && isAddressValid;
+}
+
+bool Reachability::awaitsAdvertisedPoll(base::Instant now) const {
+    const bool hasResult = respondsAsAdvertised() || advertisedFailures() > 0;
+    // The contact policy may refuse the address, so that no result follows.
+    return unadvertisedAddress() && !hasResult && now < m_addresses.selfReportedAt + kPollRoundTime;
 }
 
 bool Reachability::respondsElsewhere(base::Instant now, const base::Endpoint& address) const {

@@ -93,6 +93,9 @@ public:
     /// Returns the number of polls of the advertised address that failed while the node responded
     /// at another address.
     std::uint32_t advertisedFailures() const { return m_addresses.advertisedFailures; }
+    /// Returns true if the node has responded only at another address than the one it advertises,
+    /// and the first poll of the advertised address may still succeed.
+    bool awaitsAdvertisedPoll(base::Instant now) const;
     /// Returns true if pings to the node's address may reach a different node.
     bool hasAmbiguousAddress() const { return m_addresses.unadvertised || m_addresses.isShared; }
     /// Returns true if the node has recently responded at an address other than `address`.
@@ -169,8 +172,9 @@ private:
         /// The last address at which the node responded and which it advertised.
         base::Endpoint advertised;
         bool respondsAsAdvertised = false;
-        /// The address in the node's own entry, whether or not it responds there.
+        /// The address in the node's own entry, whether or not it responds there, and since when.
         base::Endpoint selfReported;
+        base::Instant selfReportedAt{};
         std::uint32_t advertisedFailures = 0;
         /// When another node responded at the stable address.
         std::optional<base::Instant> takenAt;

@@ -77,6 +77,11 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
         if (!isProven && node->reach->advertisedFailures() < kMinFetchFailures) {
             finding.markTentative();
         }
+        // A node that has not joined is missing from its peers' lists, whatever its address.
+        if (!facts.has(AddressInvalid) && node->reach &&
+            node->reach->awaitsAdvertisedPoll(context.snapshot.now())) {
+            finding.markTentative();
+        }
         const auto& impact = context.product().traits().isolationImpact;
         if (impact && facts.has(CutOffFromPeers)) {
             finding.severity(Severity::Critical).evidence(phrase(*impact, name));

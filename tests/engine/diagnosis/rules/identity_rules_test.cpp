@@ -286,8 +286,27 @@ TEST(IdentityRules, UnadvertisedAddressIsWrongOnlyIfPeersFail) {
         scenario.pollRound({"a", "b"}, [state](ViewBuilder& view) { view.row("x", state, 1); });
         scenario.feedView(
             ViewBuilder("x").polledAddress("10.9.9.9:7946").alive("a").alive("b").alive("x"));
+        scenario.feedNoResponse("x", poller::FetchError::TimedOut);
         EXPECT_EQ(scenario.count(CauseCode::BadAdvertiseAddress),
                   state == wire::NodeState::Dead ? 1u : 0u)
+            << scenario.dump();
+    }
+}
+
+TEST(IdentityRules, AdvertiseAddressIsNotBlamedBeforeItsPoll) {
+    for (const char* listener : {"127.0.0.1:8301", "10.9.9.9:8301"}) {
+        AnalyzerFixture scenario;
+        for (int round = 0; round < 3; ++round) {
+            scenario.pollAll({"a"}).feedView(ViewBuilder("x").polledAddress(listener).alive("x"));
+            scenario.wait(200ms).status();
+            scenario.pollRound({"x"}).status();
+            scenario.wait(2s);
+        }
+        for (const FindingEvent& event : scenario.analyzer().takeFindingEvents()) {
+            EXPECT_NE(event.finding->cause, CauseCode::BadAdvertiseAddress) << listener;
+        }
+        EXPECT_TRUE(std::ranges::contains(scenario.findings(), CauseCode(CauseCode::Partition),
+                                          &Finding::cause))
             << scenario.dump();
     }
 }
