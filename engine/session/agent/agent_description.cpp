@@ -42,6 +42,14 @@ std::string removeServiceLookup(const std::string& address) {
     return address.starts_with("dnssrv") && !name.starts_with('_') ? name : address;
 }
 
+/// Returns true if the first line is a record of serf/snapshot.go. Such a file need not be YAML.
+bool isSerfSnapshot(std::string_view text) {
+    constexpr std::string_view kRecords[] = {
+        "alive: ", "not-alive: ", "clock: ", "event-clock: ", "query-clock: "};
+    return std::ranges::any_of(kRecords,
+                               [text](std::string_view start) { return text.starts_with(start); });
+}
+
 void appendIfNew(std::vector<std::string>& addresses, const std::string& address) {
     if (!std::ranges::contains(addresses, address)) {
         addresses.push_back(address);
@@ -53,9 +61,16 @@ public:
     explicit AgentConfigReader(const AgentHost& host) : m_host(host) {}
 
     base::Status add(const std::string& text) {
+        if (isSerfSnapshot(base::withoutByteOrderMark(text))) {
+            return base::Error{base::phrase(
+                "the file is a Serf snapshot. Enter an address from one of its \"alive\" lines "
+                "instead.")};
+        }
         auto parsed = parseConfigFile(text);
         if (!parsed) {
-            return parsed.failure();
+            return base::Error{base::phrase(
+                "{0}. Correct the file, or enter the gossip address of a node instead.",
+                parsed.error().phrase())};
         }
         m_files.push_back(*std::move(parsed));
         return {};
@@ -72,9 +87,7 @@ public:
         }
         const std::vector<AgentSchema> schemas = findSchemas(isYaml);
         if (schemas.empty()) {
-            return base::Error{
-                base::phrase("Invalid agent configuration: expected the settings of one Consul, "
-                             "Nomad, Serf, Loki, Mimir or Tempo agent")};
+            return base::Error{explainUnknownFile(spelledNames, isYaml)};
         }
         // If several products remain, the configuration has only the settings that they share.
         const AgentSchema& schema = schemas.front();
@@ -182,6 +195,28 @@ private:
         return std::nullopt;
     }
 
+    /// Returns the reason and the next step if the settings belong to no product or to several.
+    static base::Phrase explainUnknownFile(const Names& names, bool isYaml) {
+        const auto isImage = [](const std::string& name) {
+            return name.starts_with("services.") && name.ends_with(".image");
+        };
+        // Consul's files, which are never YAML, also have services.
+        if (isYaml && std::ranges::any_of(names, isImage)) {
+            return base::phrase(
+                "Invalid agent configuration: the file is a Compose file. Use the agent's own "
+                "file, or enter the gossip address of a container instead, such as HOST:8301 for "
+                "Consul.");
+        }
+        if (names.contains("route.receiver")) {
+            return base::phrase(
+                "Invalid agent configuration: Alertmanager's file has no gossip settings. Enter "
+                "the cluster address of a replica instead, by default HOST:9094.");
+        }
+        return base::phrase(
+            "Invalid agent configuration: expected the settings of one Consul, Nomad, Serf, Loki, "
+            "Mimir or Tempo agent. Enter the gossip address of a node instead, as HOST:PORT.");
+    }
+
     /// Returns true if the settings can belong only to the products that use YAML.
     bool isForYamlProduct(const Names& names) const {
         const ConfigSyntax syntax = m_files.empty() ? ConfigSyntax::Hcl : m_files.back().syntax;
@@ -204,7 +239,8 @@ private:
                 return !schema.hasSetting(name);
             };
             if (!std::ranges::all_of(all, lacksSetting)) {
-                hasKnownSetting = true;
+                // Nomad has this setting, but so do the files of countless other programs.
+                hasKnownSetting |= name != "name";
                 std::erase_if(schemas, lacksSetting);
             }
         }
@@ -403,7 +439,9 @@ private:
     std::optional<base::Phrase> explainMissingGossip(const AgentSchema& schema) {
         const bool hasClientRole = schema.hasSetting("client.") && m_values.contains("client.");
         if (hasClientRole && findValue("server.enabled") != "true") {
-            return base::phrase("Nomad clients do not gossip. Use the configuration of a server.");
+            return base::phrase(
+                "Nomad clients do not gossip. To check a client, run \"nomad node status\". "
+                "To check the servers, use the configuration or the address of one.");
         }
         const std::string setting = selectSetting(schema.ringStores);
         const std::string store = findLiteral(setting).value_or("");

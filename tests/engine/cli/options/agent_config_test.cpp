@@ -140,6 +140,7 @@ TEST_F(AgentConfigOption, DetectsAndNamesTheProductInAnySyntax) {
         {R"({"server": {"enabled": true}})", "Nomad"},
         {"// Note: generated\nserver = true", "Consul"},
         {R"({"profile": "lan"})", "Serf"},
+        {R"({"leave_on_terminate": true, "tombstone_timeout": "2h"})", "Serf"},
     };
     for (const auto& [text, product] : cases) {
         EXPECT_NE(parse(text).seeds, Texts()) << printed;
@@ -158,6 +159,25 @@ TEST_F(AgentConfigOption, RefusesAFileThatDeploysTheAgent) {
     for (const auto& [text, reason] : cases) {
         EXPECT_EQ(parse(text).seeds, Texts()) << text;
         EXPECT_TRUE(hasPrinted(reason)) << printed;
+    }
+}
+
+TEST_F(AgentConfigOption, GivesEachRefusedFileANextStep) {
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {"services:\n  agent:\n    image: hunter2", "gossip address of a container"},
+        {"route:\n  receiver: hunter2\nreceivers:\n- name: hunter2", "HOST:9094"},
+        {"alive: hunter2 10.0.0.1:7946\nclock: 1\nleave\n", "one of its \"alive\" lines"},
+        {"clock: 0\r\nalive: a 10.0.0.1:7946\r\n", "one of its \"alive\" lines"},
+        {"client { enabled = true }", "nomad node status"},
+        {R"({"services": [{"meta": {"image": "a"}}]})", "gossip address of a node"},
+        {R"({"log_level": "debug"})", "gossip address of a node"},
+        {R"({"name": "web", "version": "1.0"})", "gossip address of a node"},
+        {"", "gossip address of a node"},
+        {"server {", "gossip address of a node"},
+    };
+    for (const auto& [text, step] : cases) {
+        EXPECT_EQ(parse(text).seeds, Texts()) << text;
+        EXPECT_TRUE(hasPrinted(step)) << printed;
     }
 }
 
