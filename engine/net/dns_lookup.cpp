@@ -42,7 +42,7 @@ void handleAnyResponse(void* lookup, int status, int, unsigned char* response, i
 }
 
 void handleSrvResponse(void* lookup, int status, int, unsigned char* response, int size) {
-    DnsAnswer answer{{}, {}, ares_strerror(status)};
+    DnsAnswer answer{{}, {}, ares_strerror(status == ARES_SUCCESS ? ARES_ENODATA : status)};
     ares_srv_reply* list = nullptr;
     if (status == ARES_SUCCESS && ares_parse_srv_reply(response, size, &list) == ARES_SUCCESS) {
         for (auto* record = list; record && answer.services.size() < kMaxResolved;
@@ -92,12 +92,16 @@ void DnsLookup::queryFirstServer(const std::string& name, const DnsServers& serv
 }
 
 void DnsLookup::searchHost(const std::string& name, const DnsServers& servers) {
-    ares_options options{};
-    options.timeout = kDnsSearchTimeout.count();
-    options.tries = kDnsSearchTries;
-    if (openChannel(servers, options, /*optionMask=*/0)) {
+    if (openSearchChannel(servers)) {
         const ares_addrinfo_hints anyFamily{};
         ares_getaddrinfo(m_channel, name.c_str(), nullptr, &anyFamily, handleSearchResult, this);
+        wait();
+    }
+}
+
+void DnsLookup::searchService(const std::string& name, const DnsServers& servers) {
+    if (openSearchChannel(servers)) {
+        ares_search(m_channel, name.c_str(), kClassInternet, kTypeSrv, handleSrvResponse, this);
         wait();
     }
 }
@@ -125,6 +129,13 @@ bool DnsLookup::openChannel(const DnsServers& servers, ares_options options, int
         finish({{}, {}, ares_strerror(status)});
     }
     return status == ARES_SUCCESS;
+}
+
+bool DnsLookup::openSearchChannel(const DnsServers& servers) {
+    ares_options options{};
+    options.timeout = kDnsSearchTimeout.count();
+    options.tries = kDnsSearchTries;
+    return openChannel(servers, options, /*optionMask=*/0);
 }
 
 void DnsLookup::updateSocket(void* lookup, int fd, int wantsRead, int wantsWrite) {

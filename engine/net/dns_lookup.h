@@ -57,6 +57,8 @@ public:
     /// Looks up a host like getaddrinfo(): in /etc/hosts, and on all servers with the search
     /// domains, over UDP with TCP as the fallback for truncated responses.
     void searchHost(const std::string& name, const DnsServers& servers);
+    /// Looks up SRV records on the servers and with the search domains of searchHost().
+    void searchService(const std::string& name, const DnsServers& servers);
     /// Completes the lookup with a known answer.
     void finish(DnsAnswer answer);
 
@@ -73,6 +75,7 @@ private:
 
     /// Creates the channel. On failure, finishes the lookup and returns false.
     bool openChannel(const DnsServers& servers, ares_options options, int optionMask);
+    bool openSearchChannel(const DnsServers& servers);
     static void updateSocket(void* lookup, int fd, int wantsRead, int wantsWrite);
     /// Waits for the next socket event or timeout and passes it to c-ares.
     void wait();

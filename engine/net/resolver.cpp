@@ -49,7 +49,7 @@ void Resolver::resolve(const std::string& host, std::uint16_t port, ResultCallba
     } else if (host.contains('.') && isUsableResolvConf(m_direct.resolvConf)) {
         queryDirectServer(host, port, std::move(done));
     } else {
-        searchHost(host, port, std::move(done));
+        search(host, port, std::move(done));
     }
 }
 
@@ -61,24 +61,31 @@ void Resolver::queryDirectServer(const std::string& host, std::uint16_t port, Re
             } else if (!answer.addresses.empty()) {
                 done(toEndpoints(answer, port), {});
             } else {
-                searchHost(host, port, done);
+                search(host, port, done);
             }
         });
     lookup.queryFirstServer(host, m_direct);
 }
 
-void Resolver::searchHost(const std::string& host, std::uint16_t port, ResultCallback done) {
-    DnsLookup& lookup = addLookup([host, port, done = std::move(done)](const DnsAnswer& answer) {
-        if (!answer.addresses.empty()) {
-            done(toEndpoints(answer, port), {});
-        } else if (host == "localhost") {
-            // c-ares 1.18 applies RFC 6761 only if /etc/hosts exists.
-            done({{base::IpAddress::v4(127, 0, 0, 1), port}}, {});
-        } else {
-            done({}, base::phrase("cannot resolve {0}: {1}", host, answer.error));
-        }
-    });
-    lookup.searchHost(host, m_system);
+void Resolver::search(const std::string& host, std::uint16_t port, ResultCallback done) {
+    DnsLookup& lookup =
+        addLookup([this, host, port, done = std::move(done)](const DnsAnswer& answer) {
+            if (!answer.services.empty()) {
+                resolveSrvTargets(answer.services, done);
+            } else if (!answer.addresses.empty()) {
+                done(toEndpoints(answer, port), {});
+            } else if (host == "localhost") {
+                // c-ares 1.18 applies RFC 6761 only if /etc/hosts exists.
+                done({{base::IpAddress::v4(127, 0, 0, 1), port}}, {});
+            } else {
+                done({}, base::phrase("cannot resolve {0}: {1}", host, answer.error));
+            }
+        });
+    if (isServiceName(host)) {
+        lookup.searchService(host, m_system);
+    } else {
+        lookup.searchHost(host, m_system);
+    }
 }
 
 /// Resolves all SRV targets and combines their addresses. A target that is itself a service name is

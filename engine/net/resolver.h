@@ -14,8 +14,9 @@ namespace swimscope::net {
 /// Resolves host names the way memberlist does (protocol.md 6.1). IP literals are returned
 /// directly. A name with a dot is first sent as an ANY query over TCP to the first DNS server, with
 /// a one-second timeout. Other names and failed queries use /etc/hosts and the system's servers.
-/// For a service name ("_gossip._tcp.DOMAIN"), the SRV targets are resolved in the same way. Use
-/// only on the loop's thread. Destruction cancels pending lookups without invoking their callbacks.
+/// For a service name ("_gossip._tcp.DOMAIN"), both steps ask for SRV records, whose targets are
+/// resolved in the same way. Use only on the loop's thread. Destruction cancels pending lookups
+/// without invoking their callbacks.
 class Resolver {
 public:
     /// Receives up to kMaxResolved distinct addresses. If there are none, `reason` describes the
@@ -33,7 +34,7 @@ public:
 
 private:
     void queryDirectServer(const std::string& host, std::uint16_t port, ResultCallback done);
-    void searchHost(const std::string& host, std::uint16_t port, ResultCallback done);
+    void search(const std::string& host, std::uint16_t port, ResultCallback done);
     void resolveSrvTargets(const std::vector<SrvTarget>& targets, const ResultCallback& done);
     /// Returns a new lookup, which the resolver owns until `done` is called.
     DnsLookup& addLookup(DnsLookup::Callback done);

@@ -238,6 +238,22 @@ TEST_F(ResolverTest, ResolvesSrvTargets) {
     EXPECT_EQ(errorText, "");
 }
 
+TEST_F(ResolverTest, SearchesSrvRecordsOverUdpInTheSearchDomains) {
+    system.configure("search first.example second.example\n");
+    system.addService("_gossip._tcp.ring.second.example", "a", 1);
+    system.addAddress("a", "10.0.0.1");
+    Resolver withoutTcp(loop, {direct.servers().resolvConf, 1}, system.servers());
+    for (const char* name : {"_gossip._tcp.ring", "_gossip._tcp.ring.second.example"}) {
+        EXPECT_EQ(resolve(name), Texts{"10.0.0.1:1"}) << errorText;
+        EXPECT_EQ(resolve(withoutTcp, name), Texts{"10.0.0.1:1"}) << errorText;
+    }
+    for (const std::string& query : system.queries) {
+        EXPECT_TRUE(query.starts_with("udp ")) << query;
+    }
+    EXPECT_EQ(resolve("_other._tcp.ring"), Texts());
+    EXPECT_EQ(errorText, "cannot resolve _other._tcp.ring: Domain name not found");
+}
+
 TEST_F(ResolverTest, RejectsSrvTargetThatIsAServiceName) {
     direct.addService("_gossip._tcp.example", "_other", 1);
     system.addAddress("_other", "10.0.0.1");
