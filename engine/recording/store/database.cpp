@@ -325,6 +325,14 @@ bool Database::check(int code) {
             const int number =
                 code == SQLITE_IOERR ? errno : sqlite3_system_errno(m_connection.get());
             const std::error_code error = toErrorCode(code, number);
+            // If SQLite cannot create the index of a log, it tries to open an existing one.
+            if (code == SQLITE_CANTOPEN && number == ENOENT && hasValidHeader()) {
+                fail(
+                    {base::phrase("Cannot open {0}: its write-ahead log needs a writable folder. "
+                                  "Copy the file and its -wal file to such a folder.",
+                                  m_displayName)});
+                break;
+            }
             fail(m_access == Access::Write ? makeWriteError(m_displayName, error)
                                            : makeReadError(m_displayName, error));
     }

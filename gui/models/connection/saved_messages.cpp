@@ -229,7 +229,9 @@ QString SavedMessages::save(const SavedMessage& saved) const {
     if (text.size() > kMaxSavedMessageBytes) {
         return tr("The names of the cluster's nodes are too long. Remove the recipients.");
     }
-    QDir().mkpath(m_directory);
+    if (QString error = createFolder(m_directory); !error.isEmpty()) {
+        return error;
+    }
     return writeFile(path, text, base::NewFileMode::Private);
 }
 

@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <filesystem>
 
 #include "gui/models/common/engine_text.h"
 
@@ -12,6 +13,13 @@ QString writeFile(const QString& path, const QByteArray& bytes, base::NewFileMod
         base::writeFile(QFile::encodeName(path).toStdString(),
                         {bytes.constData(), static_cast<std::size_t>(bytes.size())}, mode);
     return written ? QString() : translatePhrase(written.error());
+}
+
+QString createFolder(const QString& path) {
+    const std::string folder = QFile::encodeName(path).toStdString();
+    std::error_code error;
+    std::filesystem::create_directories(folder, error);
+    return error ? translatePhrase(base::makeWriteError(folder, error).text) : QString();
 }
 
 void restrictToOwner(const QFileInfo& file) {

@@ -1,6 +1,5 @@
 #include "gui/models/storage/settings_file.h"
 
-#include <QDir>
 #include <QFileInfo>
 #include <QLockFile>
 #include <QSettings>
@@ -23,7 +22,7 @@ QVariantMap readAllSettings(const QString& path) {
 }
 
 QString editSettingsFile(const QString& path, const std::function<void(QVariantMap&)>& edit) {
-    QDir().mkpath(QFileInfo(path).path());
+    QString folderError = createFolder(QFileInfo(path).path());
     // If the lock cannot be created, writeFile() fails too and reports the reason.
     QLockFile lock(path + QLatin1String(".lock"));
     lock.tryLock(kSettingsLockTimeoutMs);
@@ -37,6 +36,9 @@ QString editSettingsFile(const QString& path, const std::function<void(QVariantM
     QByteArray text = formatIni(values);
     if (text == before) {
         return {};
+    }
+    if (!folderError.isEmpty()) {
+        return folderError;
     }
     // QSettings rereads a file only if its size or its time has changed, and the time is coarse.
     if (text.size() == file.size()) {

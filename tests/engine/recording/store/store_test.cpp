@@ -285,6 +285,21 @@ TEST_F(Store, ReportsAReadOnlyFolder) {
     EXPECT_EQ(reasonOf(createHistoryFolder(folder + "/history")), reason);
 }
 
+TEST_F(Store, ReportsALogInAReadOnlyFolder) {
+    startSession();
+    commit(5s);
+    const std::string copy = folder + "/copy/a.swimscope";
+    fs::create_directory(folder + "/copy");
+    fs::copy_file(path, copy);
+    fs::copy_file(path + "-wal", copy + "-wal");
+    {
+        const ReadOnlyFolder readOnly(folder + "/copy");
+        EXPECT_TRUE(reasonOf(StoreReader::open(copy)).contains("needs a writable folder"))
+            << reasonOf(StoreReader::open(copy));
+    }
+    EXPECT_EQ(valueOf(valueOf(StoreReader::open(copy))->readInfo()).extent, between(0s, 5s));
+}
+
 TEST_F(Store, ReportsAReadOnlyFile) {
     recordSample();
     fs::permissions(path, fs::perms::owner_read);

@@ -81,6 +81,16 @@ private Q_SLOTS:
         QCOMPARE(SettingsFile::value("theme").toString(), "dark");
     }
 
+    void errorNamesTheFolderThatCannotBeCreated() {
+        // Unlike a read-only parent, a file in its place also stops root.
+        QCOMPARE(writeFile(path("config"), "a"), QString());
+        const QString folder = path("config/messages");
+        const QString error = SavedMessages(folder).save({"first", {.payload = "reload"}});
+        QVERIFY2(error.startsWith("Cannot write " + folder + ": "), qPrintable(error));
+        const QString settingsFolder = QFileInfo(SettingsFile::path()).path();
+        QVERIFY(SettingsFile::setValue("theme", "dark").contains(settingsFolder + ": "));
+    }
+
     void settingsDoNotChangeASpecialFile() {
         // The socket stands in for a device.
         const auto socket = swimscope::platform::listenUnixSocket(*m_folder / "socket");
