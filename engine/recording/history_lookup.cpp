@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/base/address.h"
+#include "engine/base/seed.h"
 #include "engine/recording/store/history_folder.h"
 #include "engine/recording/store/store_reader.h"
 
@@ -94,6 +95,47 @@ std::vector<diagnosis::SavedMember> readSavedNodesFrom(const std::string& path) 
     return nodes ? *std::move(nodes) : std::vector<diagnosis::SavedMember>();
 }
 
+/// Returns the seeds that can identify a cluster, in one spelling.
+std::set<std::string> normalizeSeeds(const std::vector<std::string>& seeds,
+                                     std::uint16_t defaultPort) {
+    std::set<std::string> normalized;
+    for (const std::string& text : selectIdentifyingSeeds(seeds)) {
+        if (const auto seed = base::parseSeed(text, defaultPort); seed && seed->ip) {
+            normalized.insert(base::Endpoint{*seed->ip, seed->port}.toString());
+        } else if (seed) {
+            normalized.insert(seed->host + ':' + std::to_string(seed->port));
+        }
+    }
+    return normalized;
+}
+
+std::optional<SavedCluster> describeSavedCluster(const HistoryCandidate& candidate,
+                                                 const std::vector<diagnosis::SavedMember>& nodes) {
+    constexpr std::size_t kMaxNodeSeeds = 5;
+    const auto reader = StoreReader::open(candidate.path);
+    const auto info = reader ? (*reader)->readInfo() : reader.failure();
+    if (!info || !info->extent) {
+        return std::nullopt;
+    }
+    SavedCluster cluster{{}, info->extent->until, candidate.connection.seeds};
+    std::erase_if(cluster.seeds, isLoopbackSeed);
+    const bool needsNodeSeeds = cluster.seeds.empty();
+    for (const diagnosis::SavedMember& node : nodes) {
+        if (node.verdict != diagnosis::Verdict::Left) {
+            cluster.nodeNames.push_back(node.name);
+        }
+        const bool wasRunning =
+            node.verdict == diagnosis::Verdict::Alive && !node.address.ip.empty();
+        if (needsNodeSeeds && wasRunning && cluster.seeds.size() < kMaxNodeSeeds) {
+            cluster.seeds.push_back(node.address.toString());
+        }
+    }
+    if (cluster.nodeNames.empty() || cluster.seeds.empty()) {
+        return std::nullopt;
+    }
+    return cluster;
+}
+
 }  // namespace
 
 void updateLocalName(std::string& localName, const diagnosis::Input& input) {
@@ -128,6 +170,30 @@ bool doSeedsRequireEncryption(const RecordingSettings& settings) {
         }
     }
     return false;
+}
+
+std::optional<SavedCluster> findClusterOfSeeds(const RecordingSettings& settings,
+                                               std::uint16_t defaultPort) {
+    const std::set<std::string> entered = normalizeSeeds(settings.seeds, defaultPort);
+    const auto isEntered = [&entered](const std::string& seed) { return entered.contains(seed); };
+    std::optional<SavedCluster> cluster;
+    std::size_t count = 0;
+    for (const HistoryCandidate& candidate : listCandidates(settings)) {
+        const std::vector<diagnosis::SavedMember> nodes = readSavedNodesFrom(candidate.path);
+        std::set<std::string> listed = normalizeSeeds(candidate.connection.seeds, defaultPort);
+        for (const diagnosis::SavedMember& node : nodes) {
+            listed.insert(node.address.toString());
+        }
+        if (nodes.empty() || std::ranges::none_of(listed, isEntered)) {
+            continue;
+        }
+        ++count;
+        if (candidate.isKnown || count > 1) {
+            return std::nullopt;
+        }
+        cluster = describeSavedCluster(candidate, nodes);
+    }
+    return cluster;
 }
 
 FoundHistory findHistory(const RecordingSettings& settings, const IdentifyingNodes& list) {

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "engine/diagnosis/input/input.h"
 #include "engine/poller/member_view.h"
@@ -31,6 +34,20 @@ std::string findKnownHistory(const RecordingSettings& settings);
 /// Returns true if the last session at one of the seeds has required encryption, whichever cluster
 /// that session has recorded.
 bool doSeedsRequireEncryption(const RecordingSettings& settings);
+
+/// A cluster that a session can offer if its seeds do not respond.
+struct SavedCluster {
+    /// The nodes that had not left.
+    std::vector<std::string> nodeNames;
+    base::WallTime observedUntil;
+    /// The seeds that make the history known. If it has none, the addresses of a few nodes.
+    std::vector<std::string> seeds;
+};
+/// Returns the cluster of the only candidate that has one of the seeds, as a node's address or as a
+/// seed of its last session. Returns nullopt if a history is known, because the session then polls
+/// its nodes anyway. `defaultPort` completes the seeds.
+std::optional<SavedCluster> findClusterOfSeeds(const RecordingSettings& settings,
+                                               std::uint16_t defaultPort);
 
 struct FoundHistory {
     /// Empty if no candidate passes the identity check.

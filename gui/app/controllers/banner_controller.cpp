@@ -7,6 +7,7 @@
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_widgets.h"
+#include "gui/bridge/background_task.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -34,6 +35,8 @@ BannerController::BannerController(SessionBridge& bridge, ConnectionController& 
     connect(&navigator, &PageNavigator::pageShown, this, &BannerController::refresh);
     connect(&connections, &ConnectionController::started, this, [this] {
         m_noResponse.setEditedField(std::nullopt, {});
+        m_search.reset();
+        m_savedCluster.reset();
         refresh();
     });
     connect(&bridge.nodes(), &NodeTableModel::countsChanged, this, &BannerController::refresh);
@@ -59,7 +62,9 @@ void BannerController::addButtons(PageNavigator& navigator) {
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
     m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
     m_showHistory = new QAction(tr("Show saved history"), this);
+    m_observeSaved = new QAction(tr("Observe saved cluster"), this);
     m_noResponse.addButton("Retry", *m_retry);
+    m_noResponse.addButton("SavedCluster", *m_observeSaved);
     m_noResponse.addButton("Reconnect", *m_reconnect);
     m_noResponse.addButton("Approve", *m_approve);
     m_noResponse.addButton("Join", *m_join);
@@ -79,6 +84,7 @@ void BannerController::addButtons(PageNavigator& navigator) {
     connect(m_diagnose, &QAction::triggered, &m_connections, &ConnectionController::diagnose);
     connect(m_edit, &QAction::triggered, &m_connections,
             &ConnectionController::editCurrentConnection);
+    connect(m_observeSaved, &QAction::triggered, this, &BannerController::observeSavedCluster);
     connect(m_showHistory, &QAction::triggered, this,
             [&navigator] { navigator.showTab(Tab::Timeline); });
 }
@@ -194,6 +200,33 @@ Banner::Message BannerController::describeJoin() const {
     }
 }
 
+void BannerController::searchSavedCluster() {
+    if (m_search) {
+        return;
+    }
+    m_search = std::make_unique<QObject>();
+    runInBackground(
+        *QThreadPool::globalInstance(),
+        [settings = m_bridge.recorder().makeSettings(m_connections.clusterProfile().settings)] {
+            return recording::findClusterOfSeeds(settings, session::kDefaultPort);
+        },
+        *m_search,
+        [this](std::optional<recording::SavedCluster> cluster) {
+            m_savedCluster = std::move(cluster);
+            refresh();
+        });
+}
+
+void BannerController::observeSavedCluster() {
+    if (m_savedCluster) {
+        ConnectionSettings settings = m_connections.clusterProfile().settings;
+        settings.seeds = m_savedCluster->seeds;
+        // The agent's addresses are no longer among the seeds.
+        settings.agent.location = diagnosis::ConfiguredAgent::Location::None;
+        m_connections.reconnect(settings);
+    }
+}
+
 void BannerController::refresh() {
     const diagnosis::EndpointDiagnosis* failure = findFailure();
     const bool isRefused = m_status.isJoinRefused() && failure == nullptr;
@@ -232,6 +265,13 @@ void BannerController::refresh() {
         field = m_noResponse.editedField().value_or(edited.kube() ? ConnectionForm::Field::Kube
                                                                   : ConnectionForm::Field::Seeds);
     }
+    const bool isSeedDown =
+        isBlocked && !failure->responds && field == ConnectionForm::Field::Seeds;
+    const bool canOfferCluster = isSeedDown && m_status.isObserving() && replacesPage;
+    if (canOfferCluster) {
+        searchSavedCluster();
+    }
+    m_observeSaved->setVisible(canOfferCluster && m_savedCluster.has_value());
     m_widgets.pages->setNoResponseVisible(replacesPage);
     m_widgets.notices->setKeepsEmptyRow(!replacesPage);
     m_noResponse.setEditedField(field, edited);
@@ -248,6 +288,14 @@ void BannerController::refresh() {
     Banner::Message message = describeConnection();
     if (isWaiting && message == Banner::Message()) {
         message.title = tr("Waiting for a response");
+    }
+    if (canOfferCluster && m_savedCluster) {
+        message.text +=
+            QLatin1String("\n\n") +
+            tr("The saved history of a cluster lists this address. That cluster was last observed "
+               "at %1, with the nodes %2.")
+                .arg(TextFormat::shortTime(m_savedCluster->observedUntil),
+                     translatePhrase(base::formatList(m_savedCluster->nodeNames)));
     }
     if (!inputError.isEmpty()) {
         message.text = inputError;

@@ -1,8 +1,11 @@
 #pragma once
 
 #include <QObject>
+#include <memory>
+#include <optional>
 
 #include "engine/diagnosis/endpoint_diagnosis.h"
+#include "engine/recording/history_lookup.h"
 #include "gui/widgets/banner.h"
 
 class QAction;
@@ -38,6 +41,9 @@ private:
     /// Returns true if the current page has something to show although no node has responded.
     bool hasDataWithoutResponse() const;
     void addButtons(PageNavigator& navigator);
+    /// Starts the search for a history that lists the seeds, once per session.
+    void searchSavedCluster();
+    void observeSavedCluster();
     void refresh();
     void retry();
 
@@ -56,6 +62,10 @@ private:
     QAction* m_diagnose;
     QAction* m_edit;
     QAction* m_showHistory;
+    QAction* m_observeSaved;
+    /// The context of the current session's search. Null until that search starts.
+    std::unique_ptr<QObject> m_search;
+    std::optional<recording::SavedCluster> m_savedCluster;
 };
 
 }  // namespace swimscope::gui

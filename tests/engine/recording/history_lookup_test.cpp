@@ -139,6 +139,28 @@ TEST_F(HistoryLookup, FormerLocalNodeDoesNotSelectItsHistory) {
     EXPECT_EQ(find(settings, makeNodes("a")), path);
 }
 
+TEST_F(HistoryLookup, OffersTheOnlyClusterThatListsASeed) {
+    using Texts = std::vector<std::string>;
+    const base::Endpoint node = test::nodeAddress(1);
+    const auto offer = [&](const Texts& seeds, const std::string& label = {}) {
+        const auto cluster =
+            findClusterOfSeeds(inFolder({.label = label, .seeds = seeds}), node.port);
+        return cluster ? cluster->seeds : Texts();
+    };
+    const Texts saved{"prod-1", "prod-2:9"};
+    record(inFolder({.seeds = {"prod-1", "localhost", "prod-2:9"}}), "ab");
+    EXPECT_EQ(offer({node.ip.toString()}), saved);
+    EXPECT_EQ(offer({"other", "a/prod-2:9"}), saved);
+    EXPECT_EQ(offer({node.ip.toString() + ":9", "prod-2", "localhost"}), Texts());
+    EXPECT_EQ(offer({node.toString()}, "staging"), Texts());
+    EXPECT_EQ(offer(saved), Texts()) << "the session polls the nodes of a known history";
+
+    record(inFolder({.seeds = {"127.0.0.1"}}), "x", 1h);
+    EXPECT_EQ(offer({node.toString()}), Texts()) << "two clusters have had the address";
+    record(inFolder({.label = "eu", .seeds = {"127.0.0.1"}}), "x", 2h);
+    EXPECT_EQ(offer({node.toString()}, "eu"), Texts{node.toString()});
+}
+
 TEST_F(HistoryLookup, KnownHistoryIsTheMostRecentOne) {
     const RecordingSettings settings = inFolder({.seeds = {"seed"}});
     record(settings, "ab", 1h);

@@ -141,6 +141,28 @@ private Q_SLOTS:
         QVERIFY(m_fixture->find<QWidget>("nodeTable").isVisible());
     }
 
+    void offersTheClusterThatListsAnAddressThatIsDown() {
+        observeCluster();
+        ConnectionSettings settings;
+        settings.mode = AccessMode::ObserveTcp;
+        settings.seeds = {bridge().nodes().record(NodeName("db-1"))->status.address().toString()};
+        endSession();
+        m_fixture->cluster.kill("db-1");
+        QCOMPARE(m_fixture->window->startSession(settings), QString());
+        m_fixture->advance(kDetectionTime);
+        auto& button = m_fixture->find<QAbstractButton>("noResponseSavedCluster");
+        QTRY_VERIFY_WITH_TIMEOUT(button.isVisible(), kTimeoutMs);
+        QVERIFY(m_fixture->find<QLabel>("noResponseText").text().contains("api-1"));
+        m_fixture->advance(kDetectionTime);
+        QVERIFY2(!bridge().status().hasReachedCluster(), "Only the user may accept the offer");
+
+        button.click();
+        m_fixture->advance(kDetectionTime);
+        QCOMPARE(bridge().nodes().totalCount(), kObservedNodes);
+        QCOMPARE(deadCount(), 1);
+        QVERIFY(!button.isVisible());
+    }
+
     void replaysThePastAndReturnsToLive() {
         recordIncident();
         m_fixture->action("actionShowNodes").trigger();
