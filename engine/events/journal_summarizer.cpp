@@ -30,7 +30,7 @@ base::Phrase formatWave(const JournalEntry& entry, const base::Phrase& nodes) {
             return phrase("Also refuted a suspicion: {0}", nodes);
         case JournalKind::Joined:
         case JournalKind::Recovered:
-            return phrase("Also alive again: {0}", nodes);
+            return phrase("Also listed as alive again: {0}", nodes);
         case JournalKind::Restarted:
             return phrase("Also restarted: {0}", nodes);
         case JournalKind::Reaped:

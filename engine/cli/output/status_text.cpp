@@ -13,6 +13,7 @@
 #include "engine/cli/output/poll_text.h"
 #include "engine/cli/output/text_table.h"
 #include "engine/diagnosis/status/formatting.h"
+#include "engine/diagnosis/status/unreachable_node.h"
 
 namespace swimscope::cli {
 
@@ -94,6 +95,9 @@ TableCell verdictCell(const diagnosis::MemberStatus& member) {
         return {"left (failed)", Color::Red};
     }
     const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
+    if (diagnosis::isOnlyUnreachable(member) && !verdict.disputed) {
+        return {"unreachable, marked dead", verdictColor(verdict)};
+    }
     return {std::string(diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
             verdictColor(verdict)};

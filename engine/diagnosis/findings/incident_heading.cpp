@@ -97,10 +97,10 @@ Phrase describeRepetition(const Incident& incident) {
     if (periods.size() < 2) {
         return {};
     }
-    // One finding can contain several deaths.
-    Phrase heading = isNodeDown
-                         ? phrase("{0} down at least {1} times", labelCulprit(lead), periods.size())
-                         : phrase("{0}, {1} times", lead.text, periods.size());
+    // One finding can contain several failures, and the node may only have been cut off.
+    Phrase heading = isNodeDown ? phrase("{0} stopped responding at least {1} times",
+                                         labelCulprit(lead), periods.size())
+                                : phrase("{0}, {1} times", lead.text, periods.size());
     if (const std::optional<base::Duration> duration = findTypicalDuration(periods)) {
         return phrase("{0}, about {1} each", heading, formatDuration(*duration));
     }

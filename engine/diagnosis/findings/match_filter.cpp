@@ -7,6 +7,7 @@
 
 #include "engine/diagnosis/evidence/node_traits.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/status/unreachable_node.h"
 
 namespace swimscope::diagnosis {
 
@@ -143,8 +144,16 @@ Match describeMassFailure(const std::vector<Match*>& failures, std::size_t minCo
     }
     const std::vector<std::string> nodes(names.begin(), names.end());
     const Phrase group = formatNodeGroup(nodes, TraitIndex(conditions.observations()).list(nodes));
-    summary.text(phrase(*findRule(decisive.cause).groupTitle, nodes.size(), group))
-        .evidence(phrase("Affected nodes: {0}", formatList(nodes, 12)))
+    const auto mayBeRunning = [&conditions](const std::string& node) {
+        const MemberStatus* status = findStatus(conditions.observations().snapshot, node);
+        return status && isOnlyUnreachable(*status);
+    };
+    if (decisive.cause == CauseCode::Dead && std::ranges::any_of(nodes, mayBeRunning)) {
+        summary.text(phrase("{0} nodes down or unreachable from here: {1}", nodes.size(), group));
+    } else {
+        summary.text(phrase(*findRule(decisive.cause).groupTitle, nodes.size(), group));
+    }
+    summary.evidence(phrase("Affected nodes: {0}", formatList(nodes, 12)))
         .evidence(phrase("For example: {0}", decisive.text))
         .advice(phrase(findRule(decisive.cause).groupAdvice.value(), group));
     return summary.build();
@@ -204,9 +213,10 @@ void combineMassFailure(std::vector<Match>& matches, const NodeConditions& condi
         // The statement is about the cluster, so it includes the nodes with another fault.
         const std::size_t total = std::max(downCount, conditions.downCount());
         mass->severity = Severity::Critical;
-        mass->evidence.insert(mass->evidence.begin(),
-                              phrase("More than a third of the nodes are down: {0} of {1}", total,
-                                     conditions.nodeCount()));
+        mass->evidence.insert(
+            mass->evidence.begin(),
+            phrase("More than a third of the nodes are down or unreachable: {0} of {1}", total,
+                   conditions.nodeCount()));
     }
 }
 

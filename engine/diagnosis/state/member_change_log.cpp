@@ -6,6 +6,7 @@
 #include "engine/base/redactor.h"
 #include "engine/diagnosis/status/formatting.h"
 #include "engine/diagnosis/status/tag_changes.h"
+#include "engine/diagnosis/status/unreachable_node.h"
 
 namespace swimscope::diagnosis {
 
@@ -20,6 +21,10 @@ Phrase formatDeath(const MemberStatus& member) {
     }
     if (member.isOnlyInHistory()) {
         return phrase("in the history, but no node lists it");
+    }
+    if (isOnlyUnreachable(member) && !member.reapedSince()) {
+        return phrase("unreachable from here, marked dead by {0} of {1} nodes",
+                      member.agreeingObserverCount(), member.observerCount());
     }
     if (member.reapedSince() && member.serfStatus() == SerfStatus::Failed) {
         return phrase("listed as failed; no leave was observed");
@@ -59,6 +64,11 @@ void MemberChangeLog::addChanges(base::Instant at, const MemberStatus& before,
         if (before.wasRemoved() && now.verdict() == Verdict::Alive) {
             add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
                 phrase("rejoined after it was marked as left"));
+        } else if (now.verdict() == Verdict::Alive &&
+                   isOnlyUnreachable({now.identity(), lastKnown})) {
+            add(Change::Kind::Returned, Severity::Info, now.verdictSince(), now.name(),
+                now.nodeVerdict().indirect ? phrase("listed as alive again")
+                                           : phrase("reachable again"));
         } else {
             addVerdictChange(lastKnown->verdict(), now);
         }

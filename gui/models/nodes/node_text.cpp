@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "engine/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 
@@ -28,6 +29,9 @@ QString stateText(const NodeRecord& record) {
     }
     if (record.state() == MemberState::Left && record.status.wasRemoved()) {
         return NodeRow::tr("left (failed)");
+    }
+    if (record.state() == MemberState::Dead && diagnosis::isOnlyUnreachable(record.status)) {
+        return NodeRow::tr("unreachable");
     }
     return TextFormat::stateLabel(record.state());
 }

@@ -310,7 +310,7 @@ QSize NodeDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
     };
     switch (index.column()) {
         case NodeTableModel::StateColumn:
-            return sizeForAtLeast(TextFormat::stateLabel(MemberState::Disputed)) + glyph;
+            return sizeForAtLeast(tr("unreachable")) + glyph;
         case NodeTableModel::Name:
             return textCellSize(index.data(NodeTableModel::ShortNameRole).toString(),
                                 fontForRole(FontRole::Heading)) +

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "engine/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
@@ -87,9 +88,17 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
 }
 
 QString describeDeadNode(const NodeRecord& record, const diagnosis::ClusterStatus* status) {
-    QString since =
-        bold(NodeStatusText::tr("Dead since %1.")
-                 .arg(TextFormat::startTime(record.since, record.status.isStartTimeEstimated())));
+    const QString start = TextFormat::startTime(record.since, record.status.isStartTimeEstimated());
+    if (diagnosis::isOnlyUnreachable(record.status)) {
+        return bold(NodeStatusText::tr("Unreachable from here.")) +
+               NodeStatusText::tr(
+                   "Marked dead since %1, by %2 of %3 nodes. The node may still be running, "
+                   "for example behind a partition.")
+                   .arg(start.toHtmlEscaped())
+                   .arg(record.agreeingCount())
+                   .arg(record.observerCount());
+    }
+    QString since = bold(NodeStatusText::tr("Dead since %1.").arg(start));
     NodeNames declaredBy;
     for (const Suspecter& suspecter : record.suspectedBy) {
         if (suspecter.hasSentDeadMessage()) {

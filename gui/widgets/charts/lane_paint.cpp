@@ -1,5 +1,6 @@
 #include "gui/widgets/charts/lane_paint.h"
 
+#include <QCoreApplication>
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
@@ -18,6 +19,10 @@ constexpr double kMinStateWidth = 3;
 constexpr double kStateRadius = 2.5;
 constexpr double kQuietHeightShare = 0.7;
 constexpr int kStateMarkWidth = 14;
+
+struct LanePaint {
+    Q_DECLARE_TR_FUNCTIONS(LanePaint)
+};
 
 bool isQuietState(MemberState state) {
     return state == MemberState::Alive || state == MemberState::Left ||
@@ -132,7 +137,9 @@ void paintLaneState(QPainter& painter, const QRectF& box, MemberState state) {
                        style.text);
     }
     const QRectF textBox = bar.adjusted(hasOutline ? scaled(5) : markWidth, 0, -3, 0);
-    const QString label = TextFormat::stateLabel(state);
+    // A lane does not record whether the node had exited or was only unreachable.
+    const QString label =
+        state == MemberState::Dead ? LanePaint::tr("marked dead") : TextFormat::stateLabel(state);
     painter.setFont(fontForRole(FontRole::Tiny));
     const QFontMetrics metrics = painter.fontMetrics();
     if (metrics.ascent() <= bar.height() + 1 &&

@@ -32,6 +32,22 @@ bool hasRejoinedUnreachable(base::Instant now, const NodeEvidence& node) {
     return diedAt > absence->from + kAfterEffectTime && now < diedAt + kMaxConvergenceTime;
 }
 
+Phrase formatDownTitle(const MemberStatus& node, const Phrase& reason) {
+    if (node.role()->isServer()) {
+        return phrase("{0} server down: {1} ({2})", node.role()->product, node.name(), reason);
+    }
+    return phrase("Node down: {0} ({1})", node.name(), reason);
+}
+
+/// The evidence has the number of nodes that mark the node dead, because that number changes.
+Phrase formatUnreachableTitle(const MemberStatus& node) {
+    if (node.role()->isServer()) {
+        return phrase("{0} server unreachable from here: {1} (marked dead)", node.role()->product,
+                      node.name());
+    }
+    return phrase("Node unreachable from here: {0} (marked dead)", node.name());
+}
+
 void reportDeadNode(const RuleContext& context, const NodeEvidence& node, FindingBuilder& finding) {
     const MemberStatus& status = node.status;
     const std::string_view name = node.name();
@@ -39,19 +55,16 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const std::string endedPod = findEndedPod(context.store.pods, name);
     const bool hasRejoined = hasRejoinedUnreachable(context.snapshot.now(), node);
-    Phrase reason = hasExited ? phrase("connection refused") : phrase("host down or unreachable");
     if (!endedPod.empty()) {
-        reason = phrase("pod not running");
-    } else if (hasExited && !node.facts.has(Fact::Refused)) {
-        reason = phrase("address reused");
-    } else if (hasRejoined && !hasExited) {
-        reason = phrase("gossip port unreachable");
+        finding.text(formatDownTitle(status, phrase("pod not running")));
+    } else if (!hasExited) {
+        finding.text(formatUnreachableTitle(status));
+    } else if (node.facts.has(Fact::Refused)) {
+        finding.text(formatDownTitle(status, phrase("connection refused")));
+    } else {
+        finding.text(formatDownTitle(status, phrase("address reused")));
     }
-    finding
-        .text(status.role()->isServer()
-                  ? phrase("{0} server down: {1} ({2})", status.role()->product, name, reason)
-                  : phrase("Node down: {0} ({1})", name, reason))
-        .evidence(node.impact);
+    finding.evidence(node.impact);
     if (node.facts.has(Fact::RemovedServer)) {
         describeRemovedServer(node, finding);
     } else if (node.facts.has(Fact::VerdictDead)) {
@@ -76,35 +89,47 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             name, status.address().port));
     } else if (!hasExited) {
         finding.advice(
-            phrase("Check that the host of {0} is up, and that no firewall blocks inbound TCP and "
-                   "UDP on its gossip port {1}.",
+            phrase("Check from another host whether {0} is running, because a partition looks the "
+                   "same from here. If it is, check the routes to it, and that no firewall blocks "
+                   "inbound TCP and UDP on its gossip port {1}.",
                    name, status.address().port));
     } else if (node.facts.has(Fact::RemovedServer)) {
-        finding.advice(phrase("Restart {0} with its data directory.", name));
+        finding.advice(
+            phrase("Restart {0} with its data directory, and check its log and the system log for "
+                   "why it exited.",
+                   name));
     } else if (tally.liveCount() > 0 || !node.facts.has(Fact::VerdictDead)) {
         finding.advice(
-            phrase("Restart {0} unless it is already starting. Do not remove it yet, "
+            phrase("Restart {0} unless it is already starting, and check its log and the system "
+                   "log for why it exited. Do not remove it yet, "
                    "because some nodes may still list it as alive or suspect.",
                    name));
     } else if (!canAdviseRemoval(context, name) && !status.role()->isServer()) {
-        finding.advice(phrase("Restart {0}", name));
+        finding.advice(
+            phrase("Restart {0}, and check its log and the system log for why it exited.", name));
     } else if (!canAdviseRemoval(context, name)) {
         finding.advice(
-            phrase("Restart {0} with its data directory. Do not remove it unless the servers "
+            phrase("Restart {0} with its data directory, and check its log and the system log for "
+                   "why it exited. Do not remove it unless the servers "
                    "have a leader.",
                    name));
     } else if (&product == &context.products().plain()) {
         finding.advice(
-            phrase("Restart {0}. If the exit was planned, make the program call Leave "
+            phrase("Restart {0}, and check its log and the system log for why it exited. If the "
+                   "exit was planned, make the program call Leave "
                    "before Shutdown, because peers treat any other exit as a failure.",
                    name));
     } else if (command.empty()) {
         finding.advice(
-            phrase("Restart {0}. If it is permanently gone, no action is needed because "
+            phrase("Restart {0}, and check its log and the system log for why it exited. If it is "
+                   "permanently gone, no action is needed because "
                    "the cluster reaps it automatically.",
                    name));
     } else {
-        finding.advice(phrase("Restart {0}. If it is permanently gone, run: {1}", name, command))
+        finding
+            .advice(phrase("Restart {0}, and check its log and the system log for why it exited. "
+                           "If it is permanently gone, run: {1}",
+                           name, command))
             .markRemovalAdvised();
     }
 }
@@ -125,8 +150,9 @@ Rule makeDeadRule() {
         // This clause runs first and explains the symptoms, so a gone node has no other finding.
         .cluster = {.report = reportGoneNodes},
         .groupTitle = base::Template<2>("{0} nodes down: {1}"),
-        .groupAdvice = base::Template<1>("Check {0} for a common cause, such as a host, a network "
-                                         "or a deployment, before you restart the nodes."),
+        .groupAdvice = base::Template<1>(
+            "Check {0} for a common cause, such as a partition, a host or a deployment, before you "
+            "restart the nodes. If a process has exited, its log and the system log record why."),
         .candidate = {.name = phrase("process or host down"),
                       .requiresAny = {ReportedDead, ReportedSuspect, Reaped, PortClosed, Refused,
                                       NoRoute},

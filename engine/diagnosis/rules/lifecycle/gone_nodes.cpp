@@ -55,7 +55,9 @@ void reportGoneNodes(const RuleContext& context, Reporter& out) {
         .text(phrase("Gone while not observed: {0}", formatList(names, 3)))
         .evidence(phrase("Alive when last observed. The member lists no longer show whether a "
                          "leave or a failure followed."))
-        .advice(phrase("Check whether {0} should be running.", formatList(names)));
+        .advice(phrase("Check whether {0} should be running. The logs of the remaining nodes "
+                       "record whether a leave or a failure occurred.",
+                       formatList(names)));
     if (const Phrase impact = describeImpactOfGoneNodes(context, gone); impact.empty()) {
         finding.severity(Severity::Info);
     } else {

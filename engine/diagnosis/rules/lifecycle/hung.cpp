@@ -25,10 +25,11 @@ void reportHungNode(const RuleContext&, const NodeEvidence& node, FindingBuilder
         .evidence(node.reach->consecutiveLosses() > 0
                       ? phrase("The node responds to neither TCP requests nor UDP pings")
                       : phrase("TCP connections are accepted, but no data is received"))
-        .advice(phrase("Check whether the process on {0} is stopped, swapped out or blocked, or "
-                       "whether a proxy is accepting connections on its behalf. Do not remove the "
-                       "node: it may still be running.",
-                       node.name()));
+        .advice(phrase(
+            "Check with ps and in the logs of {0} whether its process is stopped, swapped out or "
+            "blocked, or whether a proxy is accepting connections on its behalf. Do not remove the "
+            "node: it may still be running.",
+            node.name()));
     if (node.facts.has(Fact::RemovedServer)) {
         describeRemovedServer(node, finding);
     }

@@ -46,8 +46,8 @@ void describeSymptom(const Symptom& symptom, bool isRunning, FindingBuilder& fin
             break;
         case Fact::Missing:
             finding.text(phrase("Node missing from member lists: {0}", name))
-                .advice(phrase("Check for failing push/pull syncs, or an allowlist that rejects "
-                               "the address of {0}.",
+                .advice(phrase("Check the logs of {0} and its peers for failing push/pull syncs, "
+                               "or for an allowlist that rejects its address.",
                                name));
             break;
         case Fact::FetchFailed:
@@ -90,8 +90,8 @@ void reportIncompleteMemberLists(SymptomsByNode& byNode, Reporter& out) {
         finding
             .text(phrase("Incomplete member list: {0} does not list {1}", observer,
                          formatList(names)))
-            .advice(phrase("Rejoin {0} to the cluster, and check whether its push/pull syncs are "
-                           "failing. Other nodes report the missing nodes as alive.",
+            .advice(phrase("Rejoin {0} to the cluster, and check its log for failing push/pull "
+                           "syncs. Other nodes report the missing nodes as alive.",
                            observer));
         for (const std::string& name : names) {
             const Symptom& symptom = *byNode.extract(name).mapped().front();
@@ -175,10 +175,10 @@ void reportJointFailure(const RuleContext& context, SymptomsByNode& byNode, Repo
     // Nodes that were already down at the first observation may have failed hours apart.
     const auto dated = std::ranges::count_if(
         nodes, [](const NodeEvidence* node) { return !node->status.isStartTimeEstimated(); });
-    finding.advice(
-        phrase("Check whether the hosts of {0} are up. If they are, check routing and firewalls "
-               "between them and the rest of the cluster.",
-               formatList(names)));
+    finding.advice(phrase(
+        "Check from another host whether {0} are running, because a partition looks the same from "
+        "here. If they are, check routing and firewalls between them and the rest of the cluster.",
+        formatList(names)));
     const auto hasResponded = [](const NodeEvidence* node) {
         return node->status.lastResponseTime().has_value();
     };

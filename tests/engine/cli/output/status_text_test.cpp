@@ -32,6 +32,18 @@ TEST(StatusText, DoesNotCallAFailedNodeThatIsMarkedAsLeftRemoved) {
     EXPECT_EQ(text.find("removed"), std::string::npos) << text;
 }
 
+TEST(StatusText, CallsANodeUnreachableUnlessItsHostHasRefused) {
+    for (const bool isRefused : {false, true}) {
+        const auto silent = withChange(makeMember("b", {Verdict::Dead}), [&](auto& evaluation) {
+            diagnosis::MemberHistory history;
+            history.currentAbsence = diagnosis::Absence{.refused = isRefused};
+            evaluation.history = history;
+        });
+        const std::string text = membersText(makeStatus({silent}), kAnchor);
+        EXPECT_EQ(containsText(text, "unreachable, marked dead"), !isRefused) << text;
+    }
+}
+
 TEST(StatusText, PrintsCountsAndSortsBySeverity) {
     const std::string text =
         membersText(makeStatus({makeMember("a", {Verdict::Alive}),

@@ -46,11 +46,15 @@ TEST_F(LifecycleRules, CrashIsSymptomUntilPeersConfirmIt) {
         ASSERT_EQ(findings().size(), 1u) << dump();
         EXPECT_EQ(findings()[0].text.english(), "Node down: f (connection refused)");
     }
+    EXPECT_TRUE(findings()[0].advice.english().contains("its log and the system log"));
 }
 
 TEST_F(LifecycleRules, SilentHostGetsNoRemovalAdvice) {
     runRound({"f"}, NodeState::Dead, FetchError::TimedOut);
-    ASSERT_EQ(text(CauseCode::Dead), "Node down: f (host down or unreachable)");
+    ASSERT_EQ(text(CauseCode::Dead), "Node unreachable from here: f (marked dead)");
+    EXPECT_TRUE(test::hasEvidence(find(CauseCode::Dead), "f is marked dead by 5 of 5 nodes"));
+    EXPECT_TRUE(find(CauseCode::Dead)->advice.english().contains("partition"));
+    EXPECT_FALSE(find(CauseCode::Dead)->advice.english().contains("estart"));
     EXPECT_FALSE(find(CauseCode::Dead)->advisesRemoval);
 }
 
@@ -87,8 +91,8 @@ TEST_F(LifecycleRules, MassFailureAlsoCountsNodesThatAreDownForAnotherCause) {
         }).status();
     }
     EXPECT_EQ(text(CauseCode::Dead), "3 nodes down: d, e and f");
-    EXPECT_TRUE(test::hasEvidence(find(CauseCode::Dead),
-                                  "More than a third of the nodes are down: 4 of 6"));
+    EXPECT_TRUE(test::hasEvidence(
+        find(CauseCode::Dead), "More than a third of the nodes are down or unreachable: 4 of 6"));
 }
 
 TEST_F(LifecycleRules, RolloutAtNewAddressesIsReplacement) {

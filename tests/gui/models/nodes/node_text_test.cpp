@@ -104,6 +104,19 @@ private Q_SLOTS:
         QCOMPARE(stateText(record), QStringLiteral("leaving"));
     }
 
+    void callsANodeDeadOnlyAfterARefusal() {
+        const auto describe = [](bool isRefused) {
+            diagnosis::MemberHistory history;
+            history.currentAbsence = diagnosis::Absence{.refused = isRefused};
+            diagnosis::NodeEvaluation status;
+            status.nodeVerdict = {diagnosis::Verdict::Dead};
+            status.history = history;
+            return stateText(makeWebNode(status));
+        };
+        QCOMPARE(describe(false), QStringLiteral("unreachable"));
+        QCOMPARE(describe(true), QStringLiteral("dead"));
+    }
+
     void providesAccessibleSummary() {
         NodeRecord record = makeWebNode();
         swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Suspect});

@@ -372,7 +372,7 @@ TEST(ReusedAddress, LeavesItsFormerNodeDownAlsoInTheNextSession) {
     };
     network.find(3)->stop();
     network.run(70s);
-    ASSERT_EQ(listFindings(), Texts{"Node down: n3 (host down or unreachable)"});
+    ASSERT_EQ(listFindings(), Texts{"Node unreachable from here: n3 (marked dead)"});
 
     network.start(3, 'c', "stranger");
     network.run(2min);

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "engine/diagnosis/status/member_status.h"
+
+namespace swimscope::diagnosis {
+
+/// Returns true if the node's verdict is dead, but its host has never refused a connection since it
+/// fell silent. Such a node may be running behind a partition, so texts do not call it dead.
+inline bool isOnlyUnreachable(const MemberStatus& node) {
+    const std::optional<Absence>& absence = node.history()->currentAbsence;
+    if (node.verdict() != Verdict::Dead || !absence || absence->refused) {
+        return false;
+    }
+    const bool isMarkedDead = !node.isGoneUnobserved() && !node.isOnlyInHistory();
+    return isMarkedDead && !node.isDeadWithoutAddress() && !node.isSwimscopeNode();
+}
+
+}  // namespace swimscope::diagnosis
