@@ -13,7 +13,14 @@ base::Duration FindingContext::findStartMargin(const Finding& finding) const {
         const base::Duration margin = periods.findStartMargin(since, {});
         return margin == kUnboundedMargin ? margin : base::Duration();
     }
-    const bool isPrompt = findRule(finding.cause).detection == Detection::Prompt;
+    const auto wasObserved = [&](const std::string& node) {
+        return conditions.wasSeenToFail(node, since);
+    };
+    const bool wereSeenToFail =
+        !finding.nodes.empty() && std::ranges::all_of(finding.nodes, wasObserved);
+    // Even a sampled symptom dates the failure of a node that had responded until then.
+    const bool isPrompt = findRule(finding.cause).detection == Detection::Prompt ||
+                          (isSymptom(finding.cause) && wereSeenToFail);
     const auto nodeCount =
         static_cast<std::int64_t>(conditions.observations().snapshot.memberCount());
     const base::Duration detectionTime =
@@ -22,10 +29,7 @@ base::Duration FindingContext::findStartMargin(const Finding& finding) const {
         if (finding.startMargin == kUnboundedMargin) {
             return kUnboundedMargin;
         }
-        const auto wasObserved = [&](const std::string& node) {
-            return conditions.wasSeenToFail(node, since);
-        };
-        if (isPrompt && !finding.nodes.empty() && std::ranges::all_of(finding.nodes, wasObserved)) {
+        if (isPrompt && wereSeenToFail) {
             return {};
         }
     }

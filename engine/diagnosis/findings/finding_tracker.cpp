@@ -6,6 +6,7 @@
 
 #include "engine/diagnosis/evidence/node_traits.h"
 #include "engine/diagnosis/findings/incident.h"
+#include "engine/diagnosis/findings/refinement.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/wire/checksum.h"
@@ -101,6 +102,24 @@ bool isAbsenceObserved(const Finding& finding, Visibility visibility, bool hasOt
     return true;
 }
 
+/// Returns the start of a finding about one silent node. Its peers often suspect the node before a
+/// poll fails.
+base::Instant findStartOfSilence(const FindingContext& context, const Finding& finding) {
+    if (findRule(finding.cause).detection != Detection::Prompt || finding.nodes.size() != 1) {
+        return finding.since;
+    }
+    const MemberStatus* node =
+        findStatus(context.conditions.observations().snapshot, finding.nodes.front());
+    if (!node || !node->lastResponseTime()) {
+        return finding.since;
+    }
+    const std::optional<FirstSuspicion>& suspicion = node->history()->firstSuspicion;
+    if (!suspicion || suspicion->at < *node->lastResponseTime()) {
+        return finding.since;
+    }
+    return std::min(finding.since, suspicion->at);
+}
+
 std::vector<std::string> traceFinding(const FindingContext& context, const Finding& finding) {
     if (finding.nodes.empty()) {
         return {};
@@ -117,7 +136,8 @@ const Finding* FindingTracker::ReportedNodes::findCause(const Finding& symptom) 
     std::pair<std::ptrdiff_t, std::ptrdiff_t> bestCounts;
     for (const auto& [cause, match] : causes) {
         // A later fault, such as a partition, hides an older symptom without having caused it.
-        if (cause->since > symptom.since + kGroupingWindow) {
+        if (cause->since > symptom.since + kGroupingWindow ||
+            !canExplain(match->finding, symptom)) {
             continue;
         }
         const std::pair counts(std::ranges::count_if(match->finding.nodes, isAffected),
@@ -167,9 +187,7 @@ void FindingTracker::update(const FindingContext& context, std::vector<Match> ma
         if (reportsFailure(open.finding)) {
             reported.culprits.insert(match.finding.nodes.begin(), match.finding.nodes.end());
             reported.involved.insert(match.involved.begin(), match.involved.end());
-            if (!isSymptom(key.first)) {
-                reported.causes.emplace_back(&open.finding, &match);
-            }
+            reported.causes.emplace_back(&open.finding, &match);
         }
     }
 
@@ -327,6 +345,7 @@ FindingTracker::Ending FindingTracker::awaitRetest(const FindingContext& context
 
 void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
     Finding& finding = open.finding;
+    finding.since = findStartOfSilence(context, finding);
     if (!isAccessFault(finding.cause)) {
         finding.since = context.periods.findLatestStart(finding.since);
     }
@@ -334,6 +353,24 @@ void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
     if (startsInEarlierFault(finding, open.countsEvents)) {
         finding.since = open.firstMatchedAt;
         finding.startMargin = context.findStartMargin(finding);
+    }
+    const auto continueIfRefined = [&](const Finding& earlier, bool isPresent) {
+        if (earlier.since < finding.since &&
+            isRefinement(finding, earlier, isPresent, context.conditions)) {
+            finding.since = earlier.since;
+            finding.startMargin = earlier.startMargin;
+        }
+    };
+    for (const auto& [key, other] : m_open) {
+        // A finding has no ID until it has fired.
+        if (!other.finding.id.empty()) {
+            continueIfRefined(other.finding, other.isMatching);
+        }
+    }
+    for (const Finding& resolved : m_resolved) {
+        if (context.now <= *resolved.until + kSporadicSampleTime) {
+            continueIfRefined(resolved, /*isPresent=*/false);
+        }
     }
     finding.firedAt = context.wallTime;
 

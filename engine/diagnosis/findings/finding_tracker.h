@@ -23,7 +23,8 @@ namespace swimscope::diagnosis {
 ///
 ///  1. A finding is never reopened, merged or given another cause. Its description follows its
 ///     match. When it resolves, it keeps the one that DescriptionSelector has selected. Old samples
-///     neither start nor revise a finding, and its end is its last bad sample.
+///     neither start nor revise a finding, and its end is its last bad sample. A finding that
+///     refines an earlier one begins with it; see isRefinement().
 ///  2. It does not clear while one of its nodes is down and no other finding names that node.
 ///     A symptom clears at once if other findings explain it, and records a cause that is as old.
 ///     Otherwise, it awaits a Retest. If that is turned off or has no result in
@@ -93,7 +94,7 @@ private:
         std::set<std::string_view> involved;
         /// The nodes that have such a finding of their own, even if it does not match.
         std::set<std::string> single;
-        /// Those of the findings that are causes, with their matches.
+        /// The same findings, with their matches.
         std::vector<std::pair<const Finding*, const Match*>> causes;
 
         /// Returns the cause that explains the most nodes of `symptom` since its start, or null.

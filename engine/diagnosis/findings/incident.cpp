@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/diagnosis/findings/incident_heading.h"
+#include "engine/diagnosis/findings/refinement.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/status/cluster_status.h"
@@ -73,6 +74,44 @@ std::vector<FindingGroup> joinRepetitions(std::vector<FindingGroup> groups) {
     return joined;
 }
 
+/// Joins the groups about one node in which one cause continues another.
+std::vector<FindingGroup> joinContinuations(std::vector<FindingGroup> groups) {
+    FindingGroup findings;
+    std::map<const Finding*, std::size_t> groupOf;
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        const auto isOnlyAboutNode = [&node = groups[i].front()->subject](const Finding* each) {
+            return each->subject == node && each->nodes.size() == 1 && each->nodes[0] == node;
+        };
+        if (!std::ranges::all_of(groups[i], isOnlyAboutNode)) {
+            continue;
+        }
+        for (const Finding* finding : groups[i]) {
+            findings.push_back(finding);
+            groupOf[finding] = i;
+        }
+    }
+    sortByStart(findings);
+    std::map<std::string_view, std::map<CauseCode, const Finding*>> latestByNode;
+    for (const Finding* finding : findings) {
+        std::map<CauseCode, const Finding*>& latest = latestByNode[finding->subject];
+        for (const auto& [cause, earlier] : latest) {
+            const std::size_t target = groupOf[earlier];
+            const std::size_t source = groupOf[finding];
+            if (cause == finding->cause || source == target ||
+                !isContinuation(*earlier, *finding)) {
+                continue;
+            }
+            for (const Finding* moved : std::exchange(groups[source], {})) {
+                groups[target].push_back(moved);
+                groupOf[moved] = target;
+            }
+        }
+        latest[finding->cause] = finding;
+    }
+    std::erase_if(groups, [](const FindingGroup& group) { return group.empty(); });
+    return groups;
+}
+
 bool isActiveJointFailure(const Finding* finding) {
     return finding->cause == CauseCode::Suspected && finding->subject.empty() &&
            finding->state == FindingState::Active;
@@ -121,21 +160,34 @@ std::vector<FindingGroup> joinVerifiedParts(std::vector<FindingGroup> groups) {
     return groups;
 }
 
+/// Failed polls can become a suspicion, then a joint failure, and then a cause. The limit also ends
+/// a cycle in a damaged history.
+constexpr int kMaxExplanationSteps = 3;
+
 /// The explained symptoms by the ID of their cause.
 using SymptomsByCause = std::map<std::string_view, FindingGroup>;
 
 /// Removes from `findings` the symptoms whose causes are among them.
 SymptomsByCause takeExplainedSymptoms(FindingGroup& findings) {
-    SymptomsByCause symptoms;
+    std::map<std::string_view, const Finding*> byId;
     for (const Finding* finding : findings) {
-        if (finding->explainedBy.empty() && !finding->id.empty()) {
-            symptoms.try_emplace(finding->id);
+        if (!finding->id.empty()) {
+            byId.emplace(finding->id, finding);
         }
     }
+    const auto findExplanation = [&byId](const Finding* finding) -> const Finding* {
+        const auto found = byId.find(finding->explainedBy);
+        return found == byId.end() ? nullptr : found->second;
+    };
+    SymptomsByCause symptoms;
     FindingGroup remaining;
     for (const Finding* finding : findings) {
-        if (const auto cause = symptoms.find(finding->explainedBy); cause != symptoms.end()) {
-            cause->second.push_back(finding);
+        const Finding* cause = findExplanation(finding);
+        for (int step = 1; step < kMaxExplanationSteps && cause && findExplanation(cause); ++step) {
+            cause = findExplanation(cause);
+        }
+        if (cause && !findExplanation(cause)) {
+            symptoms[cause->id].push_back(finding);
         } else {
             remaining.push_back(finding);
         }
@@ -186,6 +238,31 @@ void takeConsequences(FindingGroup& findings, SymptomsByCause& symptoms) {
     findings = std::move(remaining);
 }
 
+/// Selects among causes that continue each other. While any is active, the newest one describes the
+/// present. Afterward, a measured fault explains the others, or else the longest one stands for
+/// all.
+CauseCode selectLeadingCause(const FindingGroup& causes) {
+    FindingGroup active = causes;
+    std::erase_if(active, [](const Finding* each) { return each->state != FindingState::Active; });
+    if (!active.empty()) {
+        const auto rank = [](const Finding* each) {
+            return std::pair(!isSymptom(each->cause), each->firedAt);
+        };
+        return std::ranges::max(active, {}, rank)->cause;
+    }
+    // The times of a history are untrusted, so a sum of durations could overflow.
+    std::map<CauseCode, double> seconds;
+    for (const Finding* finding : causes) {
+        seconds[finding->cause] +=
+            base::toSeconds(finding->until.value_or(finding->since).time_since_epoch()) -
+            base::toSeconds(finding->since.time_since_epoch());
+    }
+    const auto rank = [](const auto& entry) {
+        return std::tuple(!isSymptom(entry.first), isMeasuredFault(entry.first), entry.second);
+    };
+    return std::ranges::max_element(seconds, {}, rank)->first;
+}
+
 Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms) {
     FindingGroup findings = causes;
     for (const Finding* cause : causes) {
@@ -199,10 +276,11 @@ Incident summarizeIncident(const FindingGroup& causes, SymptomsByCause& symptoms
     // A consequence can become an incident of its own again, so it does not provide the ID.
     const bool isOutageIncident = isOutage(causes.front()->cause);
     incident.id = std::ranges::min(isOutageIncident ? causes : findings, {}, &Finding::firedAt)->id;
-    incident.lead = std::ranges::max(causes, {}, [](const Finding* finding) {
+    const CauseCode leadingCause = selectLeadingCause(causes);
+    incident.lead = std::ranges::max(causes, {}, [leadingCause](const Finding* finding) {
         const bool isActive = finding->state == FindingState::Active;
         return std::tuple(isActive, isActive && !finding->isAcknowledged, finding->severity,
-                          finding->nodes.size());
+                          finding->nodes.size(), finding->cause == leadingCause);
     });
     incident.nodes = incident.lead->nodes;
     std::set<std::string_view> named(incident.lead->nodes.begin(), incident.lead->nodes.end());
@@ -234,7 +312,9 @@ std::vector<Incident> groupIncidents(std::vector<const Finding*> findings) {
     std::erase_if(crashLoops,
                   [](const Finding* each) { return each->cause != CauseCode::CrashLoop; });
     std::vector<Incident> incidents;
-    for (const FindingGroup& causes : joinVerifiedParts(joinRepetitions(groupByStart(findings)))) {
+    const std::vector<FindingGroup> groups =
+        joinVerifiedParts(joinContinuations(joinRepetitions(groupByStart(findings))));
+    for (const FindingGroup& causes : groups) {
         Incident& incident = incidents.emplace_back(summarizeIncident(causes, symptoms));
         incident.heading = formatHeading(incident, crashLoops);
         incident.advice = selectAdvice(incident);

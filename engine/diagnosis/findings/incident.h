@@ -10,7 +10,7 @@
 
 namespace swimscope::diagnosis {
 
-/// Findings of one cause, with the symptoms that they have explained. An incident is computed when
+/// Findings of one fault, with the symptoms that they have explained. An incident is computed when
 /// needed and is never stored. It has no start, duration or evidence of its own. It is
 /// valid for as long as its findings are.
 struct Incident {
@@ -19,15 +19,15 @@ struct Incident {
     /// In order of their starts. Never empty.
     std::vector<const Finding*> findings;
     /// The finding to show first, which is never an explained symptom. The criteria are, in order:
-    /// active, not acknowledged, severe, with many nodes, and early.
+    /// active, not acknowledged, severe, with many nodes, with the best explanation, and early.
     const Finding* lead = nullptr;
     /// The highest severity of the active findings, or of all findings if none is active.
     Severity severity = Severity::Info;
     /// The nodes at fault in the same findings, except for explained symptoms, without duplicates.
     /// Those of `lead` come first.
     std::vector<std::string> nodes;
-    /// The title of `lead`, or a summary such as "40 nodes down: all of rack=r010" or "web-1 down 5
-    /// times, about 15 s each".
+    /// The title of `lead`, or a summary such as "40 nodes down: all of rack=r010" or "web-1
+    /// stopped responding at least 5 times".
     base::Phrase heading;
     /// The advice of `lead`, or that for the group if `heading` is the group title of a rule.
     base::Phrase advice;
@@ -48,8 +48,10 @@ struct Incident {
 ///     lists, because the polling budget verifies a large group in parts.
 ///  5. A consequence, such as a lost server or too few nodes, belongs to the incident of the outage
 ///     within which it lies, give or take kGroupingWindow. It never leads or provides the ID.
+///  6. Groups about the same single node form one incident if one cause continues the other; see
+///     isContinuation().
 ///
-/// A later finding therefore never moves a resolved one under another cause, except by rule 5.
+/// A later finding therefore moves a resolved cause under another one only by rules 5 and 6.
 ///
 /// `since` and `until` must be on one clock. A finding without `until` has no end. The result has
 /// the active incidents first, then the more severe ones, outages, confirmed causes, and the newer

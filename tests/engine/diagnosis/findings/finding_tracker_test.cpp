@@ -43,6 +43,11 @@ protected:
         run(duration);
         return at;
     }
+    /// Drops all packets of the node, as a partition with this host on the other side does.
+    void disconnect(sim::HostId node) {
+        inject(sim::Block{{node}, sim::Transport::Datagram});
+        inject(sim::Block{{node}, sim::Transport::Stream});
+    }
     base::Instant now() const { return m_analysis->polled.cluster.now(); }
     session::SimulatedHost& host() { return m_analysis->polled.host; }
     const ClusterStatus& status() const { return m_analysis->status(); }
@@ -202,14 +207,55 @@ TEST_P(Account, EachFaultOfANodeHasItsOwnPeriod) {
     start(6);
     const base::Instant frozen = inject(sim::Pause{3}, 47s);
     const base::Instant killed = inject(sim::Kill{3}, 40s);
-    ASSERT_EQ(account().size(), 2u);
+    ASSERT_EQ(account().size(), 1u);
     EXPECT_EQ(status().headline.text.english(), "Node down: n-0003 (connection refused)");
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->since, frozen));
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Hung).at(0)->until.value(), killed, 15s));
     EXPECT_TRUE(isNear(listPeriods(CauseCode::Dead).at(0)->since, killed, 15s));
 }
 
-TEST_P(Account, LaterFaultsNeverChangeAResolvedFindingOrItsCause) {
+TEST_P(Account, NodeThatLosesMostPacketsIsOneIncident) {
+    start(7);
+    inject(sim::SetLoss{{4}, 0.75}, 3min);
+    EXPECT_EQ(std::ranges::count(account(), "n-0004", &Finding::subject), 1);
+}
+
+TEST_P(Account, HungNodeBeginsNoLaterThanItsFirstSuspicion) {
+    start(12);
+    inject(sim::Pause{4}, 15s);
+    const FirstSuspicion suspicion = status().find("n-0004")->history()->firstSuspicion.value();
+    run(20s);
+    EXPECT_LE(listPeriods(CauseCode::Hung).at(0)->since, suspicion.at);
+}
+
+TEST_P(Account, NodesBehindAPartitionAreUnreachableAndThenReachableAgain) {
+    start(7);
+    const base::Instant cut = now();
+    for (sim::HostId node = 3; node <= 7; ++node) {
+        disconnect(node);
+    }
+    run(100s);
+    ASSERT_EQ(account().size(), 1u);
+    EXPECT_TRUE(account()[0].advice.english().contains("a partition looks the same"));
+    const std::string id = incidents()[0].id;
+    inject(sim::Heal{}, 25s);
+    for (sim::HostId node = 3; node <= 7; ++node) {
+        inject(sim::JoinHosts{node, {1, 2}});
+    }
+    run(90s);
+    ASSERT_EQ(account().size(), 1u) << "the repair is no new incident";
+    EXPECT_EQ(incidents()[0].id, id);
+    EXPECT_TRUE(isNear(account()[0].since, cut));
+    std::string texts;
+    for (const Change& change : m_analysis->takeChanges()) {
+        texts += change.text.english() + "\n";
+    }
+    EXPECT_TRUE(texts.contains("n-0005: unreachable from here, marked dead by ")) << texts;
+    EXPECT_TRUE(texts.contains("n-0005: reachable again")) << texts;
+    EXPECT_FALSE(texts.contains("was dead")) << texts;
+}
+
+TEST_P(Account, LaterFaultsNeverChangeAResolvedFinding) {
     const unsigned seed = std::random_device()();
     SCOPED_TRACE(testing::Message() << "seed " << seed);
     std::mt19937 random(seed);
@@ -217,11 +263,17 @@ TEST_P(Account, LaterFaultsNeverChangeAResolvedFindingOrItsCause) {
     std::map<std::string, std::pair<Finding, CauseCode>> history;
     const auto compareWithHistory = [&history](const std::vector<Incident>& current) {
         for (const Incident& incident : current) {
+            const CauseCode cause = incident.lead->cause;
+            // Only the causes of a single node can continue each other.
+            const bool isAboutOneNode = incident.lead->nodes.size() == 1;
             for (const Finding* finding : incident.findings) {
-                const std::pair entry(*finding, incident.lead->cause);
-                EXPECT_TRUE(finding->cause == entry.second || isSymptom(finding->cause));
+                const bool mayContinue = isAboutOneNode && finding->nodes == incident.lead->nodes;
+                EXPECT_TRUE(finding->cause == cause || isSymptom(finding->cause) || mayContinue);
                 if (finding->until) {
-                    EXPECT_TRUE(history.try_emplace(finding->id, entry).first->second == entry)
+                    const auto& [first, firstCause] =
+                        history.try_emplace(finding->id, *finding, cause).first->second;
+                    EXPECT_TRUE(first == *finding) << finding->text.english();
+                    EXPECT_TRUE(firstCause == cause || isSymptom(firstCause) || isAboutOneNode)
                         << finding->text.english();
                 }
             }
@@ -258,7 +310,7 @@ TEST_P(Account, PowerLossIsNotRecordedAsTheRefusalsDuringTheBoot) {
     inject(sim::Heal{}, 33s);
     inject(sim::Restart{4}, 40s);
     ASSERT_EQ(account().at(0).state, FindingState::Resolved);
-    EXPECT_EQ(account()[0].text.english(), "Node down: n-0004 (host down or unreachable)");
+    EXPECT_EQ(account()[0].text.english(), "Node unreachable from here: n-0004 (marked dead)");
 }
 
 TEST_P(Account, MassFailureEndsNoFindingOfANodeThatIsDown) {
@@ -649,6 +701,50 @@ TEST(FindingTracker, OneMemberViewDoesNotShowAnOutage) {
     EXPECT_EQ(scenario.text(CauseCode::Suspected),
               "a cannot reach its peers (only one member view)");
     EXPECT_EQ(scenario.status().headline.health, Health::Warning);
+}
+
+TEST(FindingTracker, FailedPollsJoinTheOutageThatExplainsThem) {
+    test::AnalyzerFixture scenario;
+    scenario.pollRound({"a", "b", "c", "d", "e", "f"}).status();
+    for (int round = 0; round < 12; ++round) {
+        scenario.wait(5s).feedNoResponse("e", poller::FetchError::TimedOut);
+        scenario.feedNoResponse("f", poller::FetchError::TimedOut);
+        const auto state = round < 5 ? wire::NodeState::Alive : wire::NodeState::Dead;
+        scenario.pollRound({"a", "b", "c", "d"}, [state](test::ViewBuilder& view) {
+            view.row("e", state, 1).row("f", state, 1);
+        });
+        scenario.status();
+    }
+    const std::vector<Incident> all = listIncidents(scenario.status());
+    ASSERT_EQ(all.size(), 1u) << scenario.dump();
+    EXPECT_EQ(all[0].heading.english(), "Outage or partition of 2 nodes: e and f");
+    ASSERT_EQ(all[0].findings.size(), 2u);
+    EXPECT_TRUE(std::ranges::all_of(all[0].findings, &Finding::isStartObserved));
+}
+
+TEST(FindingTracker, MeasuredLossKeepsTheStartOfItsSymptom) {
+    std::size_t refinedCount = 0;
+    for (std::uint64_t seed = 1; seed <= 30 && refinedCount == 0; ++seed) {
+        SCOPED_TRACE(seed);
+        test::AnalyzedCluster analysis(test::convergedCluster(7, seed));
+        analysis.run(30s);
+        // Loss on the other paths hides at times that the node stands out.
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{}, 0.04}));
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{4}, 0.12}));
+        if (!analysis.waitForFinding(CauseCode::Unresponsive, "n-0004", 3min) ||
+            analysis.find(CauseCode::PacketLoss, "n-0004")) {
+            continue;
+        }
+        const Finding symptom = *analysis.find(CauseCode::Unresponsive, "n-0004");
+        ASSERT_TRUE(analysis.polled.cluster.apply(sim::SetLoss{{4}, 0.25}));
+        ASSERT_TRUE(analysis.waitForFinding(CauseCode::PacketLoss, "n-0004", 1min));
+        const Finding& loss = *analysis.find(CauseCode::PacketLoss, "n-0004");
+        const std::vector<Incident> incidents = listIncidents(analysis.status());
+        EXPECT_LE(loss.since, symptom.since);
+        EXPECT_EQ(findIncident(incidents, loss.id), findIncident(incidents, symptom.id));
+        ++refinedCount;
+    }
+    EXPECT_GT(refinedCount, 0u);
 }
 
 TEST(FindingTracker, NodeThatLeftBeforeARestartIsNotDead) {

@@ -103,23 +103,60 @@ TEST_F(Incidents, RepetitionHasADurationOnlyIfAllPeriodsAreSimilarAndObserved) {
     for (int i = 0; i < 5; ++i) {
         add(CauseCode::Dead, {"web-1"}, i * 300s, i * 301s + 13s);
     }
-    EXPECT_EQ(headings(), Texts{"web-1 down at least 5 times, about 15 s each"});
+    EXPECT_EQ(headings(), Texts{"web-1 stopped responding at least 5 times, about 15 s each"});
     m_findings[2].endMargin = 1min;
-    EXPECT_EQ(headings(), Texts{"web-1 down at least 5 times"});
+    EXPECT_EQ(headings(), Texts{"web-1 stopped responding at least 5 times"});
     m_findings[2].endMargin = {};
     add(CauseCode::Dead, {"web-1"}, 1300s, 1400s);
-    EXPECT_EQ(headings(), Texts{"web-1 down at least 6 times"});
+    EXPECT_EQ(headings(), Texts{"web-1 stopped responding at least 6 times"});
     add(CauseCode::Dead, {"web-1"}, 1701s);
-    EXPECT_EQ(headings(), (Texts{"dead", "web-1 down at least 6 times"}));
+    EXPECT_EQ(headings(), (Texts{"dead", "web-1 stopped responding at least 6 times"}));
 }
 
-TEST_F(Incidents, SymptomBelongsOnlyToTheCauseThatExplainedIt) {
+TEST_F(Incidents, LaterSymptomDoesNotJoinAnEndedCause) {
     add(CauseCode::Suspected, {"a"}, 20s, 31s).explainedBy = "1";
     add(CauseCode::PacketLoss, {"a"}, 3s, 70s);
-    add(CauseCode::Suspected, {"a"}, 90s, 99s);
-    add(CauseCode::Unreachable, {"a"}, 110s, 130s).explainedBy = "outside the range";
+    add(CauseCode::Suspected, {"a"}, 101s, 109s);
+    add(CauseCode::Unreachable, {"a"}, 140s, 160s).explainedBy = "outside the range";
     EXPECT_EQ(headings(), (Texts{"packet-loss", "unreachable", "suspected"}));
     EXPECT_EQ(group().at(0).id, "0");
+}
+
+TEST_F(Incidents, ExplanationsFormAChainButNoCycle) {
+    add(CauseCode::Unreachable, {"a"}, 0s, 20s).explainedBy = "1";
+    add(CauseCode::Suspected, {"a", "b"}, 0s, 90s).explainedBy = "2";
+    add(CauseCode::Partition, {"a", "b"}, 0s, 99s);
+    EXPECT_EQ(headings(), Texts{"partition"});
+    m_findings[2].explainedBy = "0";
+    EXPECT_EQ(group().size(), 3u);
+}
+
+TEST_F(Incidents, AlternatingCausesOfOneNodeKeepOneId) {
+    const auto advanceTo = [this](CauseCode cause, base::Duration from, base::Duration now) {
+        m_findings.back().state = FindingState::Resolved;
+        m_findings.back().until = base::Instant(now);
+        add(cause, {"a"}, from);
+        ASSERT_EQ(group().size(), 1u);
+        EXPECT_EQ(group()[0].id, "0");
+        EXPECT_EQ(group()[0].lead->cause, cause);
+    };
+    add(CauseCode::Dead, {"a"}, 0s);
+    advanceTo(CauseCode::Hung, 60s, 40s);
+    advanceTo(CauseCode::Dead, 100s, 100s);
+    advanceTo(CauseCode::PacketLoss, 100s, 130s);
+}
+
+TEST_F(Incidents, RestartOfAHungNodeDoesNotRenameTheIncident) {
+    add(CauseCode::Hung, {"a"}, 0s, 600s);
+    add(CauseCode::Dead, {"a"}, 600s, 608s);
+    EXPECT_EQ(headings(), Texts{"hung"});
+}
+
+TEST_F(Incidents, CrashOfALossyNodeIsAnotherIncident) {
+    add(CauseCode::PacketLoss, {"a"}, 0s, 300s);
+    add(CauseCode::Dead, {"a"}, 300s, 340s);
+    add(CauseCode::Hung, {"a"}, 400s, 440s);
+    EXPECT_EQ(headings(), (Texts{"hung", "dead", "packet-loss"}));
 }
 
 TEST_F(Incidents, SeveralPeriodsNeverReadAsOne) {
