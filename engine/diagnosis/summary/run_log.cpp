@@ -121,9 +121,15 @@ RunLog::Entries RunLog::listUnexplained(const ClusterStatus& last) const {
     const std::uint64_t median = findMedianIncarnation(last);
     const std::uint64_t unusual =
         std::max(median * kUnusualIncarnationFactor, median + kUnusualIncarnationExcess);
+    // An incarnation stays high after a repair, so it only supports an observation of this run.
+    std::set<std::string_view> observed;
+    for (const auto& [key, text] : m_entries) {
+        observed.insert(key.second);
+    }
     for (const MemberStatus& member : last.members) {
         const std::string name(member.name());
-        if (member.verdict() == Verdict::Alive && member.incarnation() >= unusual) {
+        if (member.verdict() == Verdict::Alive && member.incarnation() >= unusual &&
+            observed.contains(name)) {
             entries[{Kind::HighIncarnation, name}] = phrase(
                 "{0} has incarnation {1}, and the median is {2}: the node refuted suspicions, "
                 "restarted or changed its tags at an unknown time",
@@ -159,13 +165,9 @@ std::optional<Finding> RunLog::findUnexplained(const ClusterStatus& last) const 
     builder.since(last.at).markStartUnobserved().advice(
         phrase("Run the same command for longer. A fault that recurs then "
                "becomes a warning."));
-    const bool hasOnlyIncarnations = std::ranges::all_of(
-        entries, [](const auto& entry) { return entry.first.first == Kind::HighIncarnation; });
     Finding finding = builder.build().finding;
     finding.id = kUnexplainedFindingId;
-    if (hasOnlyIncarnations) {
-        finding.text = phrase("Earlier suspicions or tag changes: {0}", formatList(finding.nodes));
-    } else if (finding.nodes.empty()) {
+    if (finding.nodes.empty()) {
         finding.text = phrase("Unexplained observations");
     } else {
         finding.text = phrase("Unexplained observations: {0}", formatList(finding.nodes));

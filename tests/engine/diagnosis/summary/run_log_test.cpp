@@ -44,12 +44,13 @@ TEST_F(RunLogTest, ReportsRefutedSuspicionAsInfo) {
     EXPECT_TRUE(test::hasEvidence(&*finding, "x was suspected"));
 }
 
-TEST_F(RunLogTest, ReportsHighIncarnation) {
+TEST_F(RunLogTest, HighIncarnationOnlySupportsAnObservationOfTheRun) {
+    EXPECT_FALSE(poll(wire::NodeState::Alive, 5));
+    poll(wire::NodeState::Suspect, 5);
     const auto finding = poll(wire::NodeState::Alive, 6);
     ASSERT_TRUE(finding);
     EXPECT_TRUE(test::evidenceContains(&*finding, "x has incarnation 6, and the median is 1"));
     EXPECT_TRUE(test::evidenceContains(&*finding, "changed its tags at an unknown time"));
-    EXPECT_EQ(finding->text.english(), "Earlier suspicions or tag changes: x");
 }
 
 TEST_F(RunLogTest, OmitsWhatAFindingExplains) {
