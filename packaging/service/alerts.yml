@@ -24,13 +24,33 @@ groups:
               * on (cluster, severity, cause) group_left () cause:swimscope_finding_active:seconds5m
           )
 
+      # A repair changes the labels of an incident: servers return before clients, a hung process is
+      # restarted, or the far side of a partition responds. The alert that is still firing covers
+      # those steps.
+      - record: id:swimscope_finding_receding
+        expr: |
+          swimscope_finding_active{severity="warning"}
+            and on (cluster, id) ALERTS{alertname="SwimscopeFinding", severity="critical"}
+          or swimscope_finding_active{node!=""}
+            and on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding", node=""}
+          or swimscope_finding_active{role!="server"}
+            and on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding", role="server", node=""}
+          or swimscope_finding_active{role="client"}
+            and on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding", role="", node=""}
+          or swimscope_finding_active{cause="dead", node!=""}
+            and on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding", cause="hung"}
+          or swimscope_finding_active{cause=~"isolated|partition"}
+            and on (cluster, id, severity) ALERTS{alertname="SwimscopeFinding", cause=~"dead|suspected"}
+
       # Fires for an incident, not for each of its findings. `leader-unknown` begins after 30 seconds
       # of silence, which count toward the minute of a warning.
       - alert: SwimscopeFinding
         expr: |
-          id:swimscope_finding_active:seconds5m{severity="warning"} > 60
-          or id:swimscope_finding_active:seconds5m{severity="warning", cause="leader-unknown"} > 30
-          or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
+          (
+            id:swimscope_finding_active:seconds5m{severity="warning"} > 60
+            or id:swimscope_finding_active:seconds5m{severity="warning", cause="leader-unknown"} > 30
+            or id:swimscope_finding_active:seconds5m{severity="critical"} > 15
+          ) unless on (cluster, id) id:swimscope_finding_receding
         keep_firing_for: 2m
         annotations:
           summary: >-

@@ -170,6 +170,39 @@ tests:
         exp_samples:
           - {labels: '{id="a", severity="warning"}', value: 24}
 
+  - name: the steps of a repair raise no new alert
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="suspected", severity="critical", role="server"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="suspected", severity="critical", role="client"}
+        values: _x20 1 1 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="partition", severity="critical"}
+        values: _x22 1 1 1 stale
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="hung", severity="warning", node="n1"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="b", cause="dead", severity="warning", node="n1"}
+        values: _x20 1 1 stale
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{id="a", cause="suspected"}', value: 1}
+          - {labels: '{id="b", cause="hung"}', value: 1}
+
+  - name: the nodes that a repair leaves behind get an alert of their own
+    interval: 15s
+    input_series:
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="dead", severity="warning", role="server"}
+        values: 1x19 stale
+      - series: swimscope_finding_active{cluster="prod", id="a", cause="dead", severity="warning", role="client"}
+        values: _x20 1x40
+    promql_expr_test:
+      - expr: count by (role) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{role="client"}', value: 1}
+
   - name: an alert resolves if its incident becomes info
     interval: 15s
     input_series:
