@@ -52,8 +52,7 @@ FindingBuilder& describeFutureEntries(const Phrase& state, const std::vector<Fut
         finding.evidence(phrase(
             "Dated {0}: {1}", base::formatTime(entry.timestamp, base::TimeStyle::Utc), entry.name));
     }
-    return finding.evidence(
-        phrase("The newest timestamp wins, so no update replaces an entry before its date"));
+    return finding;
 }
 
 }  // namespace swimscope::products

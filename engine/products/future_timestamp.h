@@ -6,8 +6,8 @@
 
 #include "engine/products/product_api.h"
 
-/// Finds the impossible timestamps in a last-write-wins state. No write replaces such an entry
-/// before its date.
+/// Finds the impossible timestamps in a last-write-wins state, where such an entry can block every
+/// write until its date.
 ///
 /// Rules.
 ///  1. A timestamp is impossible if it is ahead of every known clock by more than a tolerance.

@@ -39,7 +39,7 @@ public:
 
     RingBuilder& instance(std::string_view id, std::string_view address, std::uint8_t state,
                           std::string_view zone, std::uint64_t heartbeat = 0,
-                          std::uint64_t registered = 0) {
+                          std::uint64_t registered = 0, bool isReadOnly = false) {
         base::Bytes instance;
         appendProtoField(instance, 1, address);
         instance.push_back(2 << 3);
@@ -50,6 +50,9 @@ public:
         if (registered > 0) {
             instance.push_back(8 << 3);
             appendVarint(instance, registered);
+        }
+        if (isReadOnly) {
+            instance.insert(instance.end(), {11 << 3, 1});
         }
         base::Bytes entry;
         appendProtoField(entry, 1, id);
@@ -77,6 +80,11 @@ public:
         return *this;
     }
 
+    /// Adds a ring without instances, whose key can identify the product.
+    RingBuilder& addEmptyRing(std::string_view key) {
+        add(key, products::kRingCodec, snappyLiteralBlock({}));
+        return *this;
+    }
     /// Adds a key with a different codec and a value of `size` bytes.
     RingBuilder& addOtherKey(std::string_view key, std::string_view codec, std::size_t size) {
         add(key, codec, base::Bytes(size, 0xff));

@@ -163,8 +163,11 @@ void reportFutureRecords(const RuleContext& context, const CopyTracker& copies, 
         }
         return entries;
     };
+    const Phrase effect =
+        phrase("The newest timestamp wins, so no update replaces an entry before its date");
     if (const auto entries = findInAnyCopy(kSilenceTable); !entries.empty()) {
         describeFutureEntries(phrase("silences"), entries, clocks, out.add("silences"))
+            .evidence(effect)
             .advice(phrase("Check the clocks of this host and of the replicas. If they are right, "
                            "export the other silences, stop all replicas at the same time and "
                            "delete their stored silences."));
@@ -172,6 +175,7 @@ void reportFutureRecords(const RuleContext& context, const CopyTracker& copies, 
     if (const auto entries = findInAnyCopy(kNotificationTable); !entries.empty()) {
         describeFutureEntries(phrase("notification log entries"), entries, clocks,
                               out.add("notifications"))
+            .evidence(effect)
             .advice(phrase("Check the clocks of this host and of the replicas. If they are right, "
                            "stop all replicas at the same time and delete their stored "
                            "notification logs, which cause missing or duplicate notifications."));

@@ -33,6 +33,14 @@ void reportSkewedClock(const std::string& key, const RingTracker::Instance& inst
     }
 }
 
+/// See dskit, ring/model.go, maxFutureTimestampSkew.
+Phrase describeFutureEntryEffect() {
+    return phrase(
+        "Since October 2026, dskit replaces an entry that is over 10 minutes ahead with "
+        "the next valid update. Older versions keep the entry until its date, even after a "
+        "restart or Forget.");
+}
+
 void reportFutureHeartbeat(const std::string& key, const RingTracker::Instance& instance,
                            Reporter& out) {
     const std::string& id = instance.entry.id;
@@ -42,14 +50,11 @@ void reportFutureHeartbeat(const std::string& key, const RingTracker::Instance& 
         .text(phrase("Heartbeat in the future: {0}", id))
         .evidence(phrase("The entry in {0} is dated {1}", key,
                          base::formatTime(date, base::TimeStyle::Utc)))
-        .evidence(
-            phrase("The newest timestamp wins, so neither a restart nor Forget replaces the entry. "
-                   "Until that date, it stays {0} at {1}, whether or not the process runs.",
-                   instance.entry.state, instance.entry.address))
-        .advice(phrase(
-            "Check the clocks of {0} and of this host. If they are right, wait until that date, "
-            "move the ring to a new key prefix, or stop all gossip members at the same time.",
-            id));
+        .evidence(describeFutureEntryEffect())
+        .advice(phrase("Check the clocks of {0} and of this host. If they are right and the entry "
+                       "stays, upgrade the product, move the ring to a new key prefix, or wait "
+                       "until that date.",
+                       id));
 }
 
 void reportSkewedClocks(const RuleContext& context, const RingTracker& tracker, Reporter& out) {
@@ -87,9 +92,10 @@ void reportRingClocks(const RuleContext& context, const DskitTracker& dskit, Rep
     }
     describeFutureEntries(phrase("ring entries"), entries, tracker.clocks(),
                           out.add("ring-entries"))
-        .advice(phrase("Check the clocks of this host and of the nodes. If they are right, wait "
-                       "until that date, move the ring to a new key prefix, or stop all gossip "
-                       "members at the same time."));
+        .evidence(describeFutureEntryEffect())
+        .advice(phrase("Check the clocks of this host and of the nodes. If they are right and the "
+                       "entries stay, upgrade the product, move the ring to a new key prefix, or "
+                       "wait until that date."));
 }
 
 }  // namespace swimscope::products

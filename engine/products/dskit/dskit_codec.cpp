@@ -24,8 +24,9 @@ constexpr std::size_t kMaxSortedTokens = 1 << 20;
 /// Charged for each pair, so that the budget also limits the time for many small ones.
 constexpr std::size_t kPairOverhead = 128;
 constexpr std::size_t kMaxRingInstances = 20'000;
-constexpr std::array<const char*, 5> kRingStates = {"ACTIVE", "LEAVING", "PENDING", "JOINING",
-                                                    "LEFT"};
+/// Only Cortex has READONLY (pkg/ring/ring.proto).
+constexpr std::array<const char*, 6> kRingStates = {"ACTIVE",  "LEAVING", "PENDING",
+                                                    "JOINING", "LEFT",    "READONLY"};
 
 /// Decodes the first pair in `state` and advances `state` past it.
 std::optional<DskitPair> takePair(base::BytesView& state) {
@@ -50,7 +51,7 @@ std::uint32_t clampTimestamp(std::int64_t seconds) {
 std::string ringStateName(int state) {
     return state >= 0 && state < static_cast<int>(kRingStates.size())
                ? kRingStates[static_cast<std::size_t>(state)]
-               : "?";
+               : "UNKNOWN(" + std::to_string(state) + ")";
 }
 
 /// The tokens of one zone, each with the index of its instance.
@@ -148,13 +149,15 @@ bool addPairRecords(const DskitPair& pair, diagnosis::StateBuilder& out) {
            addPartitionRecords(pair, out);
 }
 
-bool isRingValue(const DskitPair& pair) {
-    const bool hasRingCodec = pair.codec.ends_with("ringDesc") || pair.codec.ends_with("RingDesc");
-    const bool hasRingKey = pair.key.ends_with("ring") || pair.key.contains("partition");
-    return hasRingCodec || hasRingKey;
+}  // namespace
+
+bool RingInstance::isInTransition() const {
+    return state == "PENDING" || state == "JOINING" || state == "LEAVING";
 }
 
-}  // namespace
+bool RingInstance::hasKnownState() const {
+    return std::ranges::count(kRingStates, state) > 0;
+}
 
 std::optional<DskitPair> decodeDskitMessage(base::BytesView bytes) {
     dskit::PairPb pb;
@@ -190,9 +193,9 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out) {
             } else {
                 unnamedBytes += pair->value.size();
             }
-            if (isRingValue(*pair)) {
+            if (pair->codec == kRingCodec || pair->codec == kPartitionRingCodec) {
                 out.selectTable(kUndecodedRingTable);
-                out.add({pair->key});
+                out.add({pair->key, 0, pair->codec});
             }
         } else if (const std::string_view program = findRingProduct(pair->key); !program.empty()) {
             programs.emplace(pair->key, program);
@@ -249,13 +252,22 @@ std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::
 }
 
 std::string_view findRingProduct(std::string_view key) {
+    // Mimir is a fork of Cortex, and has kept its keys.
+    constexpr std::string_view kMimirOrCortex = "Mimir/Cortex";
     constexpr std::pair<std::string_view, std::string_view> kProducts[] = {
-        {"/scheduler", "Loki"},           {"/index-gateway", "Loki"},
-        {"/pattern-ring", "Loki"},        {"/store-gateway", "Mimir"},
-        {"/overrides-exporter", "Mimir"}, {"/metrics-generator", "Tempo"},
-        {"/live-store", "Tempo"}};
-    for (const auto& [suffix, product] : kProducts) {
-        if (key.ends_with(suffix)) {
+        {"scheduler", kLoki},
+        {"index-gateway", kLoki},
+        {"pattern-ring", kLoki},
+        {"rulers", kLoki},
+        {"ingest-limits", kLoki},
+        {"store-gateway", kMimirOrCortex},
+        {"overrides-exporter", kMimirOrCortex},
+        {"metrics-generator", "Tempo"},
+        {"live-store", "Tempo"},
+        {"backend-worker", "Tempo"}};
+    const std::string_view withoutPrefix = key.substr(key.rfind('/') + 1);
+    for (const auto& [name, product] : kProducts) {
+        if (name == withoutPrefix) {
             return product;
         }
     }

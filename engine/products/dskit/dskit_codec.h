@@ -21,7 +21,7 @@ inline constexpr std::string_view kRingTable = "ring";
 /// record is the time of its last change.
 inline constexpr std::string_view kPartitionTable = "partition";
 inline constexpr std::string_view kOwnerTable = "owner";
-/// The keys of the undecoded values that are rings, according to their codec or their key.
+/// The keys of the undecoded values that have the codec of a ring. The value is that codec.
 inline constexpr std::string_view kUndecodedRingTable = "undecoded-ring";
 /// Maximum number of rings that are tracked, and of undecoded keys that are named.
 inline constexpr std::size_t kMaxDskitPairs = 1000;
@@ -44,7 +44,8 @@ struct RingInstance {
     std::string id;
     /// Service address of the instance. Its port differs from the gossip port.
     std::string address;
-    /// "ACTIVE", "LEAVING", "PENDING", "JOINING", "LEFT", or "?" for an unknown state.
+    /// "ACTIVE", "LEAVING", "PENDING", "JOINING", "LEFT", "READONLY", or "UNKNOWN(6)" for the
+    /// number 6.
     std::string state;
     /// Empty if zones are not used.
     std::string zone;
@@ -57,6 +58,12 @@ struct RingInstance {
     /// Share of the token space of the instance's zone, in millionths (dskit, ring/ring.go,
     /// CountTokens).
     std::uint32_t ownership = 0;
+
+    /// Returns true if the instance is starting or stopping.
+    bool isInTransition() const;
+    bool hasKnownState() const;
+    /// Returns true if writes skip the instance. Mimir sets a flag, and Cortex a state.
+    bool isReadOnly() const { return readOnly || state == "READONLY"; }
 };
 
 /// See dskit, ring/partition_ring_desc.proto.
@@ -82,8 +89,9 @@ bool decodeDskitState(base::BytesView bytes, diagnosis::StateBuilder& out);
 /// Decodes the first `limit` instances of a ring. Returns nullopt if the value is malformed.
 std::optional<std::vector<RingInstance>> decodeRing(base::BytesView value, std::size_t limit);
 
-/// Returns "Loki", "Mimir" or "Tempo" if only that product has a ring with this key, or else "".
-/// Cortex counts as Mimir.
+inline constexpr std::string_view kLoki = "Loki";
+/// Returns kLoki, "Mimir/Cortex" or "Tempo" if only that product has a ring with this key, or else
+/// "".
 std::string_view findRingProduct(std::string_view key);
 
 /// Returns the value of an instance's record, which has the number of tokens instead of the tokens.

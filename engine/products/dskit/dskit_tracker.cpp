@@ -72,9 +72,10 @@ void describeRingTransition(std::span<const RingStatus> rings, ProductSummary& s
     for (const RingStatus& ring : rings) {
         const auto row = std::ranges::find(ring.rows, false, &RingRow::isHealthy);
         if (row != ring.rows.end()) {
-            const Phrase reason = row->state == "ACTIVE"
-                                      ? phrase("no response from {0}", row->entry.id)
-                                      : phrase("{0} is {1}", row->entry.id, row->state);
+            const bool hasFaultyState =
+                row->entry.isInTransition() || row->state != row->entry.state;
+            const Phrase reason = hasFaultyState ? phrase("{0} is {1}", row->entry.id, row->state)
+                                                 : phrase("no response from {0}", row->entry.id);
             summary.transition = phrase("{0} ({1})", reason, ring.summary());
             summary.transitionNodes = {row->node};
             return;
@@ -83,7 +84,7 @@ void describeRingTransition(std::span<const RingStatus> rings, ProductSummary& s
 }
 
 void describePartitionTransition(const PartitionRing& ring, ProductSummary& summary) {
-    if (std::ranges::count(ring.partitions, PartitionState::Active, &RingPartition::state) == 0) {
+    if (ring.lacksActivePartition()) {
         summary.transition = phrase("no partition is active yet");
     }
     for (const RingPartition& partition : ring.partitions) {
@@ -118,10 +119,10 @@ std::vector<std::string> findFormerProcesses(const ObservationStore& store,
     return gone;
 }
 
-/// Returns true if the first ring is an ingester ring with one instance.
+/// Returns true if the first ring receives the writes and has one instance.
 bool hasSingleIngester(const DskitTracker& dskit) {
     const auto& rings = dskit.rings();
-    return !rings.empty() && rings.front().isIngesterRing() && rings.front().rows.size() == 1;
+    return !rings.empty() && dskit.receivesWrites(rings.front()) && rings.front().rows.size() == 1;
 }
 
 }  // namespace
@@ -139,11 +140,12 @@ void DskitTracker::handleView(const poller::MemberView& view) {
     for (const poller::StateRecord ring : view.state->records(kUndecodedRingTable)) {
         if (m_undecodedRings.size() < kMaxDskitPairs ||
             m_undecodedRings.contains(std::string(ring.key))) {
-            m_undecodedRings[std::string(ring.key)] = view.receivedAt;
+            m_undecodedRings[std::string(ring.key)] = {ring.value == kPartitionRingCodec,
+                                                       view.receivedAt};
         }
     }
     std::erase_if(m_undecodedRings, [&view](const auto& entry) {
-        return view.receivedAt > entry.second + kHeartbeatWatchTime;
+        return view.receivedAt > entry.second.listedAt + kHeartbeatWatchTime;
     });
 }
 
@@ -160,10 +162,32 @@ std::span<const PartitionRing> DskitTracker::partitionRings() const {
     return m_tracker.empty() ? std::span<const PartitionRing>() : m_tracker.partitionRings();
 }
 
+bool DskitTracker::hasUndecodedPartitionRing() const {
+    return std::ranges::any_of(m_undecodedRings,
+                               [](const auto& entry) { return entry.second.isPartitionRing; });
+}
+
 bool DskitTracker::hasPartitionRing() const {
-    return !partitionRings().empty() ||
-           std::ranges::any_of(m_undecodedRings,
-                               [](const auto& entry) { return entry.first.contains("partition"); });
+    return !partitionRings().empty() || hasUndecodedPartitionRing();
+}
+
+bool DskitTracker::receivesWrites(const RingStatus& ring) const {
+    const bool ownsPartitions =
+        std::ranges::count(partitionRings(), ring.key, &PartitionRing::instanceRing) > 0;
+    return ring.isIngesterRing() && !ownsPartitions && !hasUndecodedPartitionRing();
+}
+
+bool DskitTracker::isLoki(const ConfiguredAgent& agent) const {
+    std::set<std::string_view> products;
+    for (const RingStatus& ring : rings()) {
+        products.insert(findRingProduct(ring.key));
+    }
+    products.erase("");
+    if (products.empty()) {
+        // Tempo and Cortex share the other name of this setting with Loki.
+        return agent.replicationSetting == "common.replication_factor";
+    }
+    return products == std::set{kLoki};
 }
 
 InstanceRegistry::RowChanges DskitTracker::updateInstances(base::Instant now,
@@ -310,8 +334,9 @@ void DskitTracker::summarize(const ClusterStatus& status, const ObservationStore
         summary.checks.push_back(
             {Check::Kind::Product, Check::State::Failed, std::move(text), "ring"});
     };
-    const bool isFactorKnown = store.agent.config.replicationFactor > 0;
-    const bool mayLackIngesters = !isFactorKnown && !hasPartitionRing() && hasSingleIngester(*this);
+    const bool predictsQuorum = isLoki(store.agent.config);
+    const bool isFactorKnown = predictsQuorum && store.agent.config.replicationFactor > 0;
+    const bool mayLackIngesters = predictsQuorum && !isFactorKnown && hasSingleIngester(*this);
     if (m_isAlwaysTruncated) {
         addFailure(phrase("Rings: a part of the state is not decoded"));
     } else if (!m_undecodedRings.empty()) {

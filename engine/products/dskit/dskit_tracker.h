@@ -33,14 +33,27 @@ public:
     std::span<const RingStatus> rings() const;
     /// Returns the partition rings as of the current evaluation.
     std::span<const PartitionRing> partitionRings() const;
-    /// Returns true if writes go through Kafka, so the ingester ring does not decide about them.
+    /// Returns true if gossip has any partition ring, even one that could not be decoded.
     bool hasPartitionRing() const;
+    /// Returns true for an ingester ring whose instances own no partitions. Owners read from Kafka.
+    bool receivesWrites(const RingStatus& ring) const;
+    /// Returns true if the ring keys, or else the agent's configuration, belong only to Loki. Each
+    /// product has its own replication policy, and only that of Loki has been tested.
+    bool isLoki(const ConfiguredAgent& agent) const;
 
 private:
+    struct UndecodedRing {
+        bool isPartitionRing = false;
+        /// When a response last had the ring.
+        base::Instant listedAt{};
+    };
+
+    bool hasUndecodedPartitionRing() const;
+
     RingTracker m_tracker;
     std::vector<RingStatus> m_rings;
-    /// The keys of the rings that could not be decoded, and when a response last had each.
-    std::map<std::string, base::Instant> m_undecodedRings;
+    /// The rings that could not be decoded, by key.
+    std::map<std::string, UndecodedRing> m_undecodedRings;
     /// When a state was last decoded to its end. If none is, a ring may be missing.
     std::optional<base::Instant> m_completeAt;
     bool m_isAlwaysTruncated = false;

@@ -4,6 +4,7 @@
 
 #include "dskit/dskit.pb.h"
 #include "engine/diagnosis/limits.h"
+#include "engine/products/dskit/ring_thresholds.h"
 #include "engine/products/protobuf_parse.h"
 
 namespace swimscope::products {
@@ -27,8 +28,12 @@ std::string toInstanceId(const std::string& ownerId, std::int32_t partition) {
     return ownerId.substr(0, ownerId.size() - (ownerId.ends_with(suffix) ? suffix.size() : 0));
 }
 
+base::WallTime toChangeTime(std::uint64_t version) {
+    return base::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(version)));
+}
+
 std::string formatPartitionState(PartitionState state) {
-    constexpr const char* kNames[] = {"?", "Pending", "Active", "Inactive", "Deleted"};
+    constexpr const char* kNames[] = {"Unknown", "Pending", "Active", "Inactive", "Deleted"};
     return kNames[static_cast<int>(state)];
 }
 
@@ -40,19 +45,31 @@ bool RingPartition::hasHealthyOwner() const {
 
 Phrase PartitionRing::summary() const {
     std::size_t active = 0;
-    std::size_t readable = 0;
+    std::size_t owned = 0;
     for (const RingPartition& partition : partitions) {
         if (partition.state == PartitionState::Active) {
             ++active;
             if (partition.hasHealthyOwner()) {
-                ++readable;
+                ++owned;
             }
         }
     }
-    return phrase("{0} of {1} active partitions readable", readable, active);
+    return phrase("{0} of {1} active partitions with a live owner", owned, active);
 }
 
-void PartitionRingMerger::merge(const poller::DecodedState& state, base::Instant now) {
+bool PartitionRing::lacksActivePartition() const {
+    return std::ranges::none_of(partitions, [](const RingPartition& partition) {
+        return partition.state == PartitionState::Active ||
+               partition.state == PartitionState::Unknown;
+    });
+}
+
+void PartitionRingMerger::merge(const poller::DecodedState& state, base::Instant now,
+                                const ReferenceClocks& clocks) {
+    const auto wasFutureEntryDropped = [&](const auto& merged) {
+        return now > merged.versionListedAt + kHeartbeatWatchTime &&
+               clocks.isImpossible(toChangeTime(merged.version), merged.versionSince);
+    };
     const auto mergeRecords = [&](const poller::RecordList& records, auto read, auto& merged) {
         for (const poller::StateRecord record : records) {
             const auto entry = read(record);
@@ -64,10 +81,16 @@ void PartitionRingMerger::merge(const poller::DecodedState& state, base::Instant
                 ++m_entryCount;
                 known = merged.try_emplace(std::string(record.key)).first;
                 known->second = {entry, record.version, now};
-            } else if (record.version > known->second.version) {
+            } else if (record.version == known->second.version) {
+                if (isTombstone(entry)) {
+                    known->second.entry = entry;
+                }
+            } else if (record.version > known->second.version ||
+                       wasFutureEntryDropped(known->second)) {
                 known->second = {entry, record.version, now};
-            } else if (record.version == known->second.version && isTombstone(entry)) {
-                known->second.entry = entry;
+            }
+            if (record.version == known->second.version) {
+                known->second.versionListedAt = now;
             }
             known->second.listedAt = now;
         }
@@ -127,9 +150,7 @@ std::vector<PartitionRing> PartitionRingMerger::listRings() const {
 
 std::vector<FutureEntry> PartitionRingMerger::listFutureEntries(
     const ReferenceClocks& clocks) const {
-    const auto dateOf = [](const auto& merged) {
-        return base::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(merged.version)));
-    };
+    const auto dateOf = [](const auto& merged) { return toChangeTime(merged.version); };
     std::vector<FutureEntry> entries;
     for (const auto& [key, ring] : m_rings) {
         for (const auto& [name, partition] : ring.partitions) {
@@ -210,11 +231,11 @@ StateTable describePartitions(const PartitionRing& ring) {
                 unhealthy.push_back(owner.id);
             }
         }
-        const bool isUnreadable =
+        const bool lacksOwner =
             partition.state == PartitionState::Active && !partition.hasHealthyOwner();
         table.rows.push_back({std::to_string(partition.id),
                               {{std::uint64_t{static_cast<std::uint32_t>(partition.id)}},
-                               {formatPartitionState(partition.state), isUnreadable},
+                               {formatPartitionState(partition.state), lacksOwner},
                                {toStateTime(base::WallTime(std::chrono::seconds(partition.since)))},
                                {owners},
                                {unhealthy, !unhealthy.empty()},

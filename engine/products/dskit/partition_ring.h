@@ -10,8 +10,8 @@
 #include "engine/products/product_api.h"
 
 /// The partition ring of Tempo 3, and of Mimir and Loki with Kafka. A write goes to an active
-/// partition. A read needs one healthy owner of each partition (dskit,
-/// ring/partition_instance_ring.go). Owners have no heartbeat; they are instances of a hash ring.
+/// partition. Which partitions a read needs depends on the product and its settings. Owners have no
+/// heartbeat; they are instances of a hash ring.
 namespace swimscope::products {
 
 struct PartitionOwner {
@@ -43,15 +43,18 @@ struct PartitionRing {
     /// The key of the hash ring of the owners. Empty if gossip has no such ring.
     std::string instanceRing = {};
 
-    /// Returns a summary such as "1 of 2 active partitions readable".
+    /// Returns a summary such as "1 of 2 active partitions with a live owner".
     Phrase summary() const;
+    /// Returns true if every partition is known to be pending or inactive.
+    bool lacksActivePartition() const;
 };
 
 /// Merges the copies of the partition rings. The latest change wins, and a deletion wins a tie
-/// (dskit, ring/partition_ring_model.go, Merge). Not thread-safe.
+/// (dskit, ring/partition_ring_model.go, Merge). A change from the future wins only while the
+/// copies keep listing it. Not thread-safe.
 class PartitionRingMerger {
 public:
-    void merge(const poller::DecodedState& state, base::Instant now);
+    void merge(const poller::DecodedState& state, base::Instant now, const ReferenceClocks& clocks);
     /// Removes the entries that no copy has listed since `time`, such as expired tombstones.
     void removeUnlisted(base::Instant time);
     bool empty() const { return m_rings.empty(); }
@@ -65,7 +68,9 @@ private:
     struct Merged {
         Entry entry;
         std::uint64_t version = 0;
+        /// When a copy first and last had this version.
         base::Instant versionSince{};
+        base::Instant versionListedAt{};
         base::Instant listedAt{};
     };
     struct Ring {

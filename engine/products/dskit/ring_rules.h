@@ -12,20 +12,19 @@ Rule makeRingAddressRule();
 bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
                     const PartitionOwner& owner, RecheckRequests& rechecks);
 /// Returns true if the instance is known to serve no requests, under the same conditions.
-bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance,
+bool hasInstanceFailed(const RuleContext& context, const RingStatus& ring, const std::string& id,
                        RecheckRequests& rechecks);
 
-/// Returns the replication factor from the agent's configuration, or else the usual 3.
-std::size_t findReplicationFactor(const ConfiguredAgent& agent);
-/// Returns a sentence that names that factor and its source.
-base::Phrase describeReplicationFactor(const ConfiguredAgent& agent);
-/// Returns the number of replicas that must accept a write.
-constexpr std::size_t findWriteQuorum(std::size_t factor) {
-    return factor / 2 + 1;
-}
-/// Returns true if some writes to these ingesters fail. `failed` is a part of `rows`.
-bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
-                        std::span<const RingRow* const> failed, std::size_t factor);
+/// Returns true if the ring is unavailable once its unhealthy instances are confirmed to have
+/// failed.
+bool mayBeUnavailable(const RuleContext& context, const RingStatus& ring);
+
+Phrase adviseRestoringIngesters(const std::vector<std::string>& nodes);
+
+/// Loki's part of mayBeUnavailable() and of ring-unavailable. They have no effect for another
+/// product. The ring must receive the writes.
+bool mayHaveLostLokiQuorum(const RuleContext& context, const RingStatus& ring);
+void reportLostLokiQuorum(const RuleContext& context, const RingStatus& ring, Reporter& out);
 
 /// dskit's part of bad-advertise-address.
 void reportWrongGossipAddresses(const RuleContext& context, const DskitTracker& dskit,

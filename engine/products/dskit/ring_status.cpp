@@ -43,18 +43,34 @@ std::size_t RingStatus::healthyCount() const {
 
 base::Phrase RingStatus::summary() const {
     std::set<std::string_view> zones;
+    std::size_t readOnly = 0;
+    std::size_t unknown = 0;
     for (const RingRow& row : rows) {
         if (row.isHealthy && !row.entry.zone.empty()) {
             zones.insert(row.entry.zone);
         }
+        if (row.entry.isReadOnly()) {
+            ++readOnly;
+        }
+        if (!row.entry.hasKnownState()) {
+            ++unknown;
+        }
     }
-    const base::Phrase count =
+    base::Phrase text =
         isIngesterRing()
             ? base::phrase("{0} of {1} ingesters healthy", healthyCount(), rows.size())
             : base::phrase("{0} of {1} {2} instances healthy", healthyCount(), rows.size(), name());
-    return zones.empty() ? count
-                         : base::plural(zones.size(), "{0}, in {1} zone", "{0}, in {1} zones",
-                                        count, zones.size());
+    if (!zones.empty()) {
+        text =
+            base::plural(zones.size(), "{0}, in {1} zone", "{0}, in {1} zones", text, zones.size());
+    }
+    if (readOnly > 0) {
+        text = base::phrase("{0}, {1} read-only", text, readOnly);
+    }
+    if (unknown > 0) {
+        text = base::phrase("{0}, {1} in an unknown state", text, unknown);
+    }
+    return text;
 }
 
 void addMergedRings(std::span<const RingStatus> rings, StateBuilder& out) {
@@ -130,7 +146,7 @@ StateTable describeRing(const RingStatus& ring) {
              {{entry.id},
               {entry.zone},
               {row.state, !row.isHealthy},
-              {entry.readOnly},
+              {entry.isReadOnly()},
               {entry.address},
               {toStateTime(base::WallTime(std::chrono::seconds(entry.registered)))},
               {row.heartbeatAge},

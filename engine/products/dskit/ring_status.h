@@ -21,11 +21,13 @@ struct RingRow {
     std::string state;
     /// Age of the heartbeat at the latest response.
     base::Duration heartbeatAge{};
-    /// True if the instance is ACTIVE and its process runs. A dead instance stays ACTIVE until its
-    /// heartbeat times out.
+    /// True if the process runs, and the instance is neither in transition nor UNHEALTHY. A dead
+    /// instance stays ACTIVE until its heartbeat times out.
     bool isHealthy = false;
     /// The nodes whose copy of the ring lacks the instance or has an outdated heartbeat, sorted.
     std::vector<std::string> outdatedCopies;
+
+    bool isWritable() const { return isHealthy && !entry.isReadOnly(); }
 };
 
 /// A dskit hash ring, merged from the copies of all polled nodes.
@@ -42,7 +44,7 @@ struct RingStatus {
     /// Returns the name of the component, such as "ingester" or "compactor".
     std::string_view name() const;
     std::size_t healthyCount() const;
-    /// Returns a summary such as "2 of 3 ingesters healthy, in 2 zones".
+    /// Returns a summary such as "2 of 3 ingesters healthy, in 2 zones, 1 read-only".
     base::Phrase summary() const;
 };
 

@@ -58,6 +58,11 @@ std::string findDisplayedState(const RingTracker::Instance& instance) {
     return hasTimedOut || isClockTooFarBehind ? "UNHEALTHY" : instance.entry.state;
 }
 
+bool isInstanceHealthy(const RingTracker::Instance& instance) {
+    const bool isSettled = !instance.hasLeft() && !instance.entry.isInTransition();
+    return isSettled && instance.liveAddress && findDisplayedState(instance) != "UNHEALTHY";
+}
+
 base::Duration measureLag(const RingTracker::Instance& instance, std::uint32_t heartbeat) {
     return std::chrono::seconds(std::int64_t{instance.entry.heartbeat} - heartbeat);
 }
@@ -87,7 +92,7 @@ void RingTracker::handleView(const poller::MemberView& view) {
         }
     }
     if (!view.state->isTruncated) {
-        m_partitions.merge(*view.state, m_updatedAt);
+        m_partitions.merge(*view.state, m_updatedAt, m_clocks);
     }
     // A node that has just started lacks instances, so one response does not prove a removal.
     if (sinceLastResponse < kHeartbeatWatchTime) {
@@ -145,10 +150,12 @@ void RingTracker::merge(const std::string& sender, const poller::RecordTable& ta
         const std::uint32_t last = instance.entry.heartbeat;
         const bool supersedesEntry =
             entry.heartbeat > last || (entry.heartbeat == last && entry.state == "LEFT");
-        if (isNew || supersedesEntry) {
+        const bool replacesFutureEntry = !sender.empty() && wasFutureEntryDropped(instance);
+        if (isNew || supersedesEntry || replacesFutureEntry) {
+            const bool isTimed = m_updatedAt > instance.knownSince + kHeartbeatSlack;
             if (entry.state != instance.entry.state) {
                 instance.stateSince = m_updatedAt;
-            } else if (m_updatedAt > instance.knownSince + kHeartbeatSlack && !instance.hasLeft()) {
+            } else if (supersedesEntry && isTimed && !instance.hasLeft()) {
                 instance.step = std::chrono::seconds(entry.heartbeat - last);
             }
             instance.heartbeatSince = m_updatedAt;
@@ -156,6 +163,15 @@ void RingTracker::merge(const std::string& sender, const poller::RecordTable& ta
         }
         instance.entry.ownership = ownership;
     }
+}
+
+bool RingTracker::wasFutureEntryDropped(const Instance& instance) const {
+    const auto hasEntry = [&instance](const auto& copy) {
+        return copy.second >= instance.entry.heartbeat;
+    };
+    const bool isMisdated =
+        instance.heartbeat == Heartbeat::Future || hasImpossibleHeartbeat(instance);
+    return isMisdated && std::ranges::none_of(instance.copies, hasEntry);
 }
 
 void RingTracker::removeCopy(const std::string& node) {
@@ -252,8 +268,7 @@ void RingTracker::evaluatePartitions(const RingNodes& nodes) {
                     const Instance& instance = found->second;
                     owner.node = instance.node;
                     owner.isInRing = !instance.hasLeft();
-                    owner.isHealthy =
-                        findDisplayedState(instance) == "ACTIVE" && instance.liveAddress;
+                    owner.isHealthy = isInstanceHealthy(instance);
                 }
                 std::string& owned = m_tags[owner.node]["partition"];
                 base::appendItem(owned, ",", std::to_string(partition.id));
@@ -411,7 +426,7 @@ RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& i
     const base::Duration unchanged = m_updatedAt - instance.heartbeatSince;
     if (!instance.liveAddress) {
         const base::Duration timeout =
-            instance.entry.state == "ACTIVE" ? kRingOrphanTimeout : kRingHeartbeatTimeout;
+            instance.entry.isInTransition() ? kRingHeartbeatTimeout : kRingOrphanTimeout;
         return instance.age > std::max(timeout, overdue) ? Heartbeat::Stopped : Heartbeat::Current;
     }
     const bool isOffset = std::chrono::abs(instance.skew) >= std::max(kMinClockSkew, overdue);
@@ -429,6 +444,10 @@ RingTracker::Heartbeat RingTracker::classify(const Ring& ring, const Instance& i
 
 std::vector<std::string> RingTracker::listOutdatedCopies(const Ring& ring,
                                                          const Instance& instance) const {
+    // A copy that has rejected a heartbeat from the future is not behind.
+    if (instance.heartbeat == Heartbeat::Future) {
+        return {};
+    }
     std::vector<std::string> nodes;
     for (const auto& [node, copy] : m_copies) {
         const auto heartbeat = instance.copies.find(node);
@@ -482,9 +501,8 @@ std::vector<RingStatus> RingTracker::listRings() const {
                 ++status.leftCount;
                 continue;
             }
-            const std::string state = findDisplayedState(instance);
-            status.rows.push_back({instance.entry, instance.node, state, instance.age,
-                                   state == "ACTIVE" && instance.liveAddress,
+            status.rows.push_back({instance.entry, instance.node, findDisplayedState(instance),
+                                   instance.age, isInstanceHealthy(instance),
                                    listOutdatedCopies(ring, instance)});
         }
     }

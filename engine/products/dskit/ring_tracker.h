@@ -23,7 +23,8 @@ namespace swimscope::products {
 ///
 /// Rules.
 ///  1. The newest heartbeat wins, and a tombstone wins a tie (dskit, ring/model.go, Merge). The
-///     order of the responses of one poll round has no effect.
+///     order of the responses of one poll round has no effect. A heartbeat from the future wins
+///     only while some copy has it, because dskit replaces such an entry since October 2026.
 ///  2. No heartbeat period is assumed, because the products use 5 seconds to 2 minutes. The period
 ///     of a ring is the median step of its instances. Until it is known, an old heartbeat of a
 ///     running process proves nothing.
@@ -46,7 +47,7 @@ public:
         Undecided,  ///< Old or offset. Further polls show whether it advances.
         Stopped,
         Skewed,  ///< Advancing, but offset from the heartbeats of the other instances.
-        Future,  ///< Not known to advance, and dated so late that no write replaces it.
+        Future,  ///< Not known to advance, and dated later than every known clock.
     };
     struct Instance {
         RingInstance entry;
@@ -132,6 +133,8 @@ private:
 
     void merge(const std::string& sender, const poller::RecordTable& table,
                base::Duration sinceLastResponse);
+    /// Returns true if the heartbeat is from the future, and no compared copy has it any longer.
+    bool wasFutureEntryDropped(const Instance& instance) const;
     void removeCopy(const std::string& node);
     void assignNodes(const RingNodes& nodes);
     void evaluatePartitions(const RingNodes& nodes);

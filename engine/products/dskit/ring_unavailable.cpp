@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <set>
 
 #include "engine/diagnosis/rules/application/outage.h"
 #include "engine/products/dskit/ring_rules.h"
@@ -16,12 +15,12 @@ bool isActivating(const RuleContext& context, const RingPartition& partition) {
            context.store.toWallTime(context.snapshot.now()) < since + kRingTransitionTimeout;
 }
 
-void reportUnwritableRing(const RuleContext& context, const PartitionRing& ring, Reporter& out) {
+void reportInactiveRing(const RuleContext& context, const PartitionRing& ring, Reporter& out) {
     const auto count = [&ring](PartitionState state) {
         return std::ranges::count(ring.partitions, state, &RingPartition::state);
     };
     FindingBuilder& finding = out.add(ring.key);
-    finding.text(phrase("Writes fail: the partition ring has no active partition"))
+    finding.text(phrase("No active partition in the partition ring"))
         .evidence(phrase("{0} has {1} pending and {2} inactive partitions", ring.key,
                          count(PartitionState::Pending), count(PartitionState::Inactive)))
         .advice(phrase("Check that the owners are running. After a canceled scale-down, set the "
@@ -33,8 +32,8 @@ void reportUnwritableRing(const RuleContext& context, const PartitionRing& ring,
     }
 }
 
-void reportUnreadablePartitions(const RuleContext& context, const PartitionRing& ring,
-                                Reporter& out) {
+void reportPartitionsWithoutOwner(const RuleContext& context, const PartitionRing& ring,
+                                  Reporter& out) {
     FindingBuilder* finding = nullptr;
     std::vector<std::string> ids;
     bool isCertain = false;
@@ -68,10 +67,9 @@ void reportUnreadablePartitions(const RuleContext& context, const PartitionRing&
         return;
     }
     finding
-        ->text(plural(ids.size(), "Reads fail: partition {0} has no healthy owner",
-                      "Reads fail: partitions {0} have no healthy owner", formatList(ids, 3)))
+        ->text(plural(ids.size(), "Active partition without a live owner: {0}",
+                      "Active partitions without a live owner: {0}", formatList(ids, 3)))
         .evidence(phrase("Ring {0}: {1}", ring.key, ring.summary()))
-        .evidence(phrase("Writes still go to these partitions in Kafka"))
         .advice(phrase("Restart an owner of each partition. Forgetting an instance does not help, "
                        "because the partition stays active."));
     if (!isCertain) {
@@ -85,28 +83,6 @@ void reportMissingIngesters(const RuleContext& context, Reporter& out) {
         return;
     }
     const RingStatus* ingesters = rings.front().isIngesterRing() ? &rings.front() : nullptr;
-    const std::size_t count = ingesters ? ingesters->rows.size() : 0;
-    const ConfiguredAgent& agent = context.store.agent.config;
-    if (const std::size_t quorum = findWriteQuorum(agent.replicationFactor);
-        count > 0 && count < quorum) {
-        out.add("ingesters")
-            .text(phrase("Writes fail: the ring has {0} of the {1} required ingesters", count,
-                         quorum))
-            .evidence(describeReplicationFactor(agent))
-            .advice(
-                phrase("Check that the other ingesters are running and have joined, or lower {0}.",
-                       agent.replicationSetting));
-        return;
-    }
-    if (count == 1 && ingesters->leftCount > 0 && agent.replicationFactor == 0) {
-        out.add("ingesters")
-            .severity(Severity::Warning)
-            .text(phrase("Only one ingester remains: {0}", ingesters->rows.front().entry.id))
-            .evidence(phrase("With a replication factor above 1, writes need two ingesters. Gossip "
-                             "does not show the factor."))
-            .advice(phrase("Restart the other ingesters, unless the replication factor is 1."));
-        return;
-    }
     const bool hasDistributors = std::ranges::count(rings, "distributor", &RingStatus::name) > 0;
     if (ingesters ? !ingesters->rows.empty() : !hasDistributors) {
         return;
@@ -115,127 +91,88 @@ void reportMissingIngesters(const RuleContext& context, Reporter& out) {
     out.add("ingesters")
         .severity(isCertain ? Severity::Critical : Severity::Warning)
         .text(phrase("No ingester in the ring"))
-        .evidence(phrase("Writes fail, unless the ingester ring is stored in Consul or etcd"))
+        .evidence(ingesters ? phrase("The ring {0} has no instance", ingesters->key)
+                            : phrase("Gossip has distributors, but no ingester ring. That ring may "
+                                     "be stored in Consul or etcd."))
         .advice(phrase("Check that the ingesters are running, and that all components have the "
                        "same join addresses (memberlist.join_members) and cluster label."));
 }
 
-/// Returns the nodes of the largest group if the cluster is partitioned, and otherwise none.
-std::vector<std::string> listLargestGroup(const RuleContext& context) {
-    if (!context.partitions.isPartitioned()) {
-        return {};
+/// Returns true if it has added a finding.
+bool reportUnwritableIngesters(const RuleContext& context, const RingStatus& ring, Reporter& out) {
+    if (std::ranges::any_of(ring.rows, &RingRow::isWritable)) {
+        return false;
     }
-    return context.snapshot.responderNames(context.partitions.groups().front());
-}
-
-/// In a partition, each group has its own copy of the ring. That of the largest group decides.
-void reportFailingWrites(const RuleContext& context, const RingStatus& ring, Reporter& out) {
-    const auto& instances = findDskit(context).tracker().rings().at(ring.key).instances;
-    const std::vector<std::string> group = listLargestGroup(context);
-    std::vector<const RingRow*> rows;
-    std::vector<const RingRow*> failed;
+    std::vector<std::string> failed;
+    std::vector<std::string> readOnly;
     for (const RingRow& row : ring.rows) {
-        const RingTracker::Instance& instance = instances.at(row.entry.id);
-        const auto hasEntry = [&instance](const std::string& node) {
-            return instance.copies.contains(node);
-        };
-        const auto isCurrent = [&](const std::string& node) {
-            return hasEntry(node) && std::ranges::count(row.outdatedCopies, node) == 0;
-        };
-        if (!group.empty() && std::ranges::none_of(group, hasEntry)) {
-            continue;
-        }
-        rows.push_back(&row);
-        const bool hasFailed =
-            !row.isHealthy && hasInstanceFailed(context, instance, out.rechecks());
-        const bool isOutdatedInGroup = !group.empty() && std::ranges::none_of(group, isCurrent);
-        if (hasFailed || isOutdatedInGroup) {
-            failed.push_back(&row);
+        if (row.entry.isReadOnly()) {
+            readOnly.push_back(row.node);
+        } else if (hasInstanceFailed(context, ring, row.entry.id, out.rechecks())) {
+            failed.push_back(row.node);
+        } else {
+            return false;
         }
     }
-    const ConfiguredAgent& agent = context.store.agent.config;
-    if (failed.empty() || !hasLostWriteQuorum(rows, failed, findReplicationFactor(agent))) {
-        return;
-    }
-    std::vector<std::string> nodes;
-    for (const RingRow* row : failed) {
-        nodes.push_back(row->node);
-    }
-    FindingBuilder& finding = out.add("ingesters").culprits(nodes);
-    finding
-        .text(plural(failed.size(), "Writes fail: {0} of {1} ingesters is unavailable",
-                     "Writes fail: {0} of {1} ingesters are unavailable", failed.size(),
-                     rows.size()))
-        .evidence(formatLabeledNames(phrase("Unavailable"), nodes))
-        .evidence(phrase("Some or all writes lack a quorum"))
-        .evidence(describeReplicationFactor(agent));
-    if (group.empty()) {
-        finding.advice(
-            phrase("Restore {0}. Select Forget on the ring page only for an ingester that is "
-                   "permanently gone.",
-                   formatList(nodes)));
+    FindingBuilder& finding = out.add("ingesters");
+    finding.text(phrase("No live, writable ingester in the ring"))
+        .evidence(phrase("Ring {0}: {1}", ring.key, ring.summary()));
+    if (failed.empty()) {
+        finding.culprits(readOnly).advice(
+            phrase("Check why {0} became read-only. After a canceled scale-down, make them "
+                   "writable again.",
+                   formatList(readOnly)));
     } else {
-        finding
-            .evidence(phrase("The copy of the largest group was used: {0}", formatList(group, 3)))
-            .advice(phrase("Check the network between the largest group and {0}. Do not remove a "
-                           "running ingester.",
-                           formatList(nodes)));
+        finding.culprits(failed)
+            .evidence(formatLabeledNames(phrase("Unavailable"), failed))
+            .advice(adviseRestoringIngesters(failed));
+        dateOutage(context.snapshot, failed, finding);
     }
-    dateOutage(context.snapshot, nodes, finding);
+    if (!readOnly.empty()) {
+        finding.evidence(formatLabeledNames(phrase("Read-only"), readOnly));
+    }
+    return true;
 }
 
 void reportUnavailableRings(const RuleContext& context, Reporter& out) {
     if (context.snapshot.responderCount() == 0) {
         return;
     }
+    const DskitTracker& dskit = findDskit(context);
     reportMissingIngesters(context, out);
-    for (const RingStatus& ring : findDskit(context).rings()) {
-        if (ring.isIngesterRing() && !findDskit(context).hasPartitionRing()) {
-            reportFailingWrites(context, ring, out);
+    for (const RingStatus& ring : dskit.rings()) {
+        if (!dskit.receivesWrites(ring) || ring.rows.empty()) {
+            continue;
+        }
+        const bool isUnwritable = reportUnwritableIngesters(context, ring, out);
+        if (!isUnwritable) {
+            reportLostLokiQuorum(context, ring, out);
         }
     }
-    for (const PartitionRing& ring : findDskit(context).partitionRings()) {
-        if (std::ranges::count(ring.partitions, PartitionState::Active, &RingPartition::state) ==
-            0) {
-            reportUnwritableRing(context, ring, out);
+    for (const PartitionRing& ring : dskit.partitionRings()) {
+        if (ring.lacksActivePartition()) {
+            reportInactiveRing(context, ring, out);
         } else {
-            reportUnreadablePartitions(context, ring, out);
+            reportPartitionsWithoutOwner(context, ring, out);
         }
     }
 }
 
 }  // namespace
 
-std::size_t findReplicationFactor(const ConfiguredAgent& agent) {
-    constexpr std::size_t kUsualFactor = 3;
-    return agent.replicationFactor > 0 ? agent.replicationFactor : kUsualFactor;
+Phrase adviseRestoringIngesters(const std::vector<std::string>& nodes) {
+    return phrase(
+        "Restore {0}. Select Forget on the ring page only for an ingester that is "
+        "permanently gone.",
+        formatList(nodes));
 }
 
-Phrase describeReplicationFactor(const ConfiguredAgent& agent) {
-    if (agent.replicationFactor == 0) {
-        return phrase("A replication factor of 3 is assumed, because gossip does not show it");
+bool mayBeUnavailable(const RuleContext& context, const RingStatus& ring) {
+    if (!findDskit(context).receivesWrites(ring)) {
+        return false;
     }
-    return phrase("The replication factor is {0}, according to {1} in the agent configuration",
-                  findReplicationFactor(agent), agent.replicationSetting);
-}
-
-/// The replicas of a write are on different ingesters and, if there are zones, in different zones.
-bool hasLostWriteQuorum(std::span<const RingRow* const> rows,
-                        std::span<const RingRow* const> failed, std::size_t factor) {
-    const std::size_t quorum = findWriteQuorum(factor);
-    if (!failed.empty() && rows.size() - failed.size() < quorum) {
-        return true;
-    }
-    std::set<std::string_view> zones;
-    for (const RingRow* row : rows) {
-        zones.insert(row->entry.zone);
-    }
-    std::set<std::string_view> failedDomains;
-    for (const RingRow* row : failed) {
-        failedDomains.insert(row->entry.zone.empty() ? row->entry.id : row->entry.zone);
-    }
-    return failedDomains.size() > factor - quorum ||
-           (zones.size() < factor && 2 * failed.size() >= rows.size());
+    return std::ranges::none_of(ring.rows, &RingRow::isWritable) ||
+           mayHaveLostLokiQuorum(context, ring);
 }
 
 Rule makeRingUnavailableRule() {

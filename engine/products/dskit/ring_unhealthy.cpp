@@ -43,29 +43,19 @@ struct RingEntry {
     RingFault fault;
 };
 
-/// Returns true if writes fail once the unhealthy instances of the ring are confirmed to have
-/// failed.
-bool mayHaveLostWriteQuorum(const RingStatus& ring, std::size_t factor) {
-    std::vector<const RingRow*> rows;
-    std::vector<const RingRow*> unhealthy;
-    for (const RingRow& row : ring.rows) {
-        rows.push_back(&row);
-        if (!row.isHealthy) {
-            unhealthy.push_back(&row);
-        }
-    }
-    return ring.isIngesterRing() && hasLostWriteQuorum(rows, unhealthy, factor);
-}
-
-/// Returns the time that the instance has spent in its state. If the start of JOINING or PENDING
-/// was not observed, it is the registration.
-base::Duration measureTimeInState(const RingTracker::Instance& instance, base::Instant now) {
+/// Returns the time that the instance has spent in its state, as far as it was observed.
+///
+/// An ingester that receives writes is JOINING only before its first time as ACTIVE (dskit,
+/// ring/lifecycler.go), so its registration dates that state. A restart keeps the registration, but
+/// makes a store-gateway JOINING and an ingester of Cortex PENDING again.
+base::Duration measureTimeInState(const RuleContext& context, const RingStatus& ring,
+                                  const RingTracker::Instance& instance) {
     const RingInstance& entry = instance.entry;
-    if (instance.stateSince == instance.knownSince && entry.state != "LEAVING" &&
-        entry.registered > 0) {
+    const bool isFirstJoin = entry.state == "JOINING" && findDskit(context).receivesWrites(ring);
+    if (isFirstJoin && instance.stateSince == instance.knownSince && entry.registered > 0) {
         return std::chrono::seconds(std::int64_t{entry.heartbeat} - entry.registered);
     }
-    return now - instance.stateSince;
+    return context.snapshot.now() - instance.stateSince;
 }
 
 /// Returns true if the instance sent a heartbeat after its polls began to fail. The timestamp and
@@ -81,8 +71,8 @@ bool hasOutlivedFailure(const RuleContext& context, const RingTracker::Instance&
            base::WallTime(std::chrono::seconds(instance.entry.heartbeat)) > *wallLimit;
 }
 
-/// With `isEssential`, requests fail without the instance, so a fault is reported sooner.
-RingFault findRingFault(const RuleContext& context, bool isEssential,
+/// With `isEssential`, the ring is unavailable without the instance, so a fault is reported sooner.
+RingFault findRingFault(const RuleContext& context, const RingStatus& ring, bool isEssential,
                         const RingTracker::Instance& instance, RecheckRequests& rechecks) {
     using enum Fact;
     const Facts facts = context.factsOf(instance.node);
@@ -119,8 +109,8 @@ RingFault findRingFault(const RuleContext& context, bool isEssential,
         return RingFault::Down;
     }
     const base::Duration limit = isEssential ? kRingPropagationTime : kRingTransitionTimeout;
-    const bool isStuck = instance.entry.state != "ACTIVE" &&
-                         measureTimeInState(instance, context.snapshot.now()) >= limit;
+    const bool isStuck =
+        instance.entry.isInTransition() && measureTimeInState(context, ring, instance) >= limit;
     if (isStuck) {
         return RingFault::NotActive;
     }
@@ -138,10 +128,10 @@ void describeDownInstance(const RuleContext& context, const RingEntry& entry,
         finding.evidence(phrase("The instance was stopped but did not unregister"));
     }
     if (entry.instance.heartbeat == RingTracker::Heartbeat::Future) {
-        finding.advice(
-            phrase("Check the process and the host of {0}. Neither a restart nor Forget replaces "
-                   "its ring entry; see the finding clock-skew.",
-                   id));
+        finding.advice(phrase(
+            "Check the process and the host of {0}, and restart it. Its ring entry is dated in "
+            "the future, which the finding clock-skew explains.",
+            id));
         return;
     }
     if (facts.has(Fact::Forwarded)) {
@@ -158,8 +148,7 @@ void describeDownInstance(const RuleContext& context, const RingEntry& entry,
 }
 
 Phrase describeOwnership(const std::string& id, const std::string& partition) {
-    return phrase("{0} owns partition {1}. Reads need one healthy owner of each partition.", id,
-                  partition);
+    return phrase("{0} owns partition {1}", id, partition);
 }
 
 /// `entries` are those of one process, the ingester ring first.
@@ -200,19 +189,6 @@ void reportProcess(const RuleContext& context, const std::vector<RingEntry>& ent
         finding.evidence(describeOwnership(entry.id, owned));
     } else if (findDskit(context).hasPartitionRing()) {
         finding.evidence(phrase("The instance owns no partition"));
-    } else if (first.ring.isIngesterRing()) {
-        const ConfiguredAgent& agent = context.store.agent.config;
-        const std::size_t factor = findReplicationFactor(agent);
-        const std::size_t tolerated = factor - findWriteQuorum(factor);
-        finding
-            .evidence(tolerated == 0
-                          ? phrase("Writes do not survive an unhealthy ingester")
-                          : counted(tolerated, "Writes survive {0} unhealthy ingester or zone",
-                                    "Writes survive {0} unhealthy ingesters or zones"))
-            .evidence(describeReplicationFactor(agent));
-    } else {
-        finding.evidence(
-            phrase("The fault is outside the ingester ring, which receives the writes"));
     }
     for (const RingEntry& each : entries) {
         finding.evidence(
@@ -264,13 +240,11 @@ void reportUnhealthyRings(const RuleContext& context, Reporter& out) {
     const RingTracker& tracker = findDskit(context).tracker();
     std::map<std::string_view, std::vector<RingEntry>> byNode;
     for (const RingStatus& ring : findDskit(context).rings()) {
-        const bool doWritesFail =
-            !findDskit(context).hasPartitionRing() &&
-            mayHaveLostWriteQuorum(ring, findReplicationFactor(context.store.agent.config));
+        const bool isEssential = mayBeUnavailable(context, ring);
         for (const RingRow& row : ring.rows) {
             const auto& instance = tracker.rings().at(ring.key).instances.at(row.entry.id);
             if (const RingFault fault =
-                    findRingFault(context, doWritesFail, instance, out.rechecks());
+                    findRingFault(context, ring, isEssential, instance, out.rechecks());
                 fault != RingFault::None) {
                 byNode[row.node].push_back({ring, row, instance, fault});
             } else if (instance.heartbeat == RingTracker::Heartbeat::Undecided) {
@@ -299,13 +273,13 @@ bool hasOwnerFailed(const RuleContext& context, const PartitionRing& ring,
     if (!owner.isInRing) {
         return !isRunningPeer(context.snapshot, owner.node);
     }
-    const RingTracker::Ring& instances = findDskit(context).tracker().rings().at(ring.instanceRing);
-    return hasInstanceFailed(context, instances.instances.at(owner.id), rechecks);
+    return hasInstanceFailed(context, RingStatus{ring.instanceRing, {}}, owner.id, rechecks);
 }
 
-bool hasInstanceFailed(const RuleContext& context, const RingTracker::Instance& instance,
+bool hasInstanceFailed(const RuleContext& context, const RingStatus& ring, const std::string& id,
                        RecheckRequests& rechecks) {
-    const RingFault fault = findRingFault(context, /*isEssential=*/true, instance, rechecks);
+    const auto& instance = findDskit(context).tracker().rings().at(ring.key).instances.at(id);
+    const RingFault fault = findRingFault(context, ring, /*isEssential=*/true, instance, rechecks);
     return fault != RingFault::None && fault != RingFault::Leaving &&
            fault != RingFault::GossipBlocked;
 }

@@ -88,6 +88,11 @@ TEST(LokiCaptures, RingAndFindingsMatchTheTruth) {
         SCOPED_TRACE(name);
         test::AnalyzerFixture scenario;
         const LokiCapture capture(name);
+        if (name == "stuck-leaving") {
+            // Only write pods ran, and none of their rings identifies Loki.
+            scenario.feed(ConfiguredAgent{.replicationFactor = 3,
+                                          .replicationSetting = "common.replication_factor"});
+        }
         pollCaptures(scenario, {capture});
         RingStatus ring = test::readRings(scenario.status()).at(0);
         if (name == "monolithic-healthy") {

@@ -13,7 +13,11 @@ using namespace std::chrono_literals;
 
 constexpr std::uint8_t kRingActive = 0;
 constexpr std::uint8_t kRingLeaving = 1;
+constexpr std::uint8_t kRingPending = 2;
+constexpr std::uint8_t kRingJoining = 3;
 constexpr std::uint8_t kRingLeft = 4;
+constexpr std::uint8_t kRingReadOnly = 5;
+constexpr const char* kLokiKey = "collectors/scheduler";
 constexpr std::uint64_t kRingStart = 1'800'000'000;
 
 /// Polls the nodes a, b and c every five seconds. The instances a and b are healthy, and `addMore`
@@ -83,13 +87,14 @@ TEST(RingRules, TheConfiguredReplicationFactorDecidesWhetherWritesFail) {
     const auto findOutage = [](std::uint16_t factor, bool isThirdStopped) {
         test::AnalyzerFixture scenario;
         scenario.allowFindings({"ring-unhealthy c"});
-        scenario.feed(diagnosis::ConfiguredAgent{.replicationFactor = factor,
-                                                 .replicationSetting = "common.rf"});
+        scenario.feed(diagnosis::ConfiguredAgent{
+            .replicationFactor = factor, .replicationSetting = "common.replication_factor"});
         pollRing(scenario, 4, [&](auto& ring, auto now) {
             ring.instance("c", "10.0.0.3:9095", kRingActive, "", isThirdStopped ? kRingStart : now);
         });
         const std::string outage = scenario.text(test::findCause("ring-unavailable"));
-        EXPECT_TRUE(outage.empty() || scenario.dump().find("common.rf") != std::string::npos);
+        EXPECT_TRUE(outage.empty() ||
+                    scenario.dump().find("common.replication_factor") != std::string::npos);
         return outage;
     };
     const std::string oneFailed = "Writes fail: 1 of 3 ingesters is unavailable";
@@ -100,6 +105,93 @@ TEST(RingRules, TheConfiguredReplicationFactorDecidesWhetherWritesFail) {
     EXPECT_EQ(findOutage(5, true), oneFailed);
     EXPECT_EQ(findOutage(5, false), "");
     EXPECT_EQ(findOutage(7, false), "Writes fail: the ring has 3 of the 4 required ingesters");
+}
+
+TEST(RingRules, PredictsAQuorumOnlyForLoki) {
+    const auto findOutage = [](const std::vector<std::string>& keys, const std::string& setting) {
+        test::AnalyzerFixture scenario;
+        scenario.allowFindings({"ring-unhealthy c"});
+        scenario.feed(
+            diagnosis::ConfiguredAgent{.replicationFactor = 2, .replicationSetting = setting});
+        pollRing(scenario, 4, [&](test::RingBuilder& ring, auto) {
+            ring.instance("c", "10.0.0.3:9095", kRingActive, "", kRingStart);
+            for (const std::string& key : keys) {
+                ring.addEmptyRing(key);
+            }
+        });
+        EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 1u);
+        return scenario.text(test::findCause("ring-unavailable"));
+    };
+    const std::string sharedSetting = "ingester.lifecycler.ring.replication_factor";
+    EXPECT_EQ(findOutage({kLokiKey}, sharedSetting),
+              "Writes fail: 1 of 3 ingesters is unavailable");
+    EXPECT_EQ(findOutage({}, sharedSetting), "");
+    EXPECT_EQ(findOutage({"collectors/metrics-generator"}, sharedSetting), "");
+    EXPECT_EQ(findOutage({"collectors/store-gateway"}, "common.replication_factor"), "");
+    EXPECT_EQ(findOutage({kLokiKey, "collectors/store-gateway"}, sharedSetting), "");
+}
+
+TEST(RingRules, ShowsReadOnlyAndUnknownStatesWithoutAFinding) {
+    for (const auto& [state, text] :
+         {std::pair<std::uint8_t, std::string>{kRingReadOnly, "1 read-only"},
+          {6, "1 in an unknown state"}}) {
+        test::AnalyzerFixture scenario;
+        pollRing(scenario, 40, [&](test::RingBuilder& ring, auto now) {
+            ring.instance("c", "10.0.0.3:9095", state, "", now, 1);
+        });
+        EXPECT_EQ(scenario.status().headline.text.english(),
+                  "Gossip healthy: all 3 nodes alive, 3 of 3 ingesters healthy, " + text);
+        EXPECT_EQ(test::readRings(scenario.status()).at(0).rows.at(2).state,
+                  state == kRingReadOnly ? "READONLY" : "UNKNOWN(6)");
+    }
+}
+
+TEST(RingRules, RingWithoutALiveWritableIngesterIsCriticalForEveryProduct) {
+    // The instance a has Mimir's flag, and b has Cortex's state.
+    const auto findOutage = [](std::uint8_t thirdState, bool isThirdStopped) {
+        test::AnalyzerFixture scenario;
+        scenario.allowFindings({"ring-unhealthy c"});
+        for (std::uint64_t now = kRingStart; now < kRingStart + 30; now += 5) {
+            const base::Bytes state =
+                test::RingBuilder("collectors/ring")
+                    .instance("a", "10.0.0.1:9095", kRingActive, "", now, 1, /*isReadOnly=*/true)
+                    .instance("b", "10.0.0.2:9095", kRingReadOnly, "", now)
+                    .instance("c", "10.0.0.3:9095", thirdState, "",
+                              isThirdStopped ? kRingStart - 300 : now)
+                    .build();
+            scenario.wait(5s)
+                .pollRound({"a", "b", "c"}, [&](auto& view) { view.state(state); })
+                .status();
+        }
+        const std::string outage = scenario.text(test::findCause("ring-unavailable"));
+        EXPECT_EQ(scenario.status().headline.health,
+                  outage.empty() ? Health::Healthy : Health::Critical);
+        return outage;
+    };
+    EXPECT_EQ(findOutage(kRingReadOnly, false), "No live, writable ingester in the ring");
+    EXPECT_EQ(findOutage(kRingActive, true), "No live, writable ingester in the ring");
+    EXPECT_EQ(findOutage(kRingActive, false), "");
+    EXPECT_EQ(findOutage(6, false), "");
+}
+
+TEST(RingRules, RegistrationDatesOnlyTheFirstJoinOfAnIngester) {
+    const auto countPollsUntilStuck = [](const std::string& key, std::uint8_t state) {
+        test::AnalyzerFixture scenario;
+        std::uint64_t polls = 0;
+        while (polls < 40 && scenario.findings().empty()) {
+            const std::uint64_t now = kRingStart + 5 * ++polls;
+            const base::Bytes ring =
+                test::RingBuilder(key)
+                    .instance("a", "10.0.0.1:9095", kRingActive, "", now)
+                    .instance("b", "10.0.0.2:9095", state, "", now, kRingStart - 86'400)
+                    .build();
+            scenario.wait(5s).pollRound({"a", "b"}, [&](auto& view) { view.state(ring); });
+        }
+        return polls;
+    };
+    EXPECT_EQ(countPollsUntilStuck("collectors/ring", kRingJoining), 1u);
+    EXPECT_EQ(countPollsUntilStuck("collectors/ring", kRingPending), 25u);
+    EXPECT_EQ(countPollsUntilStuck("collectors/store-gateway", kRingJoining), 25u);
 }
 
 TEST(RingRules, IgnoresDisabledAndSlowHeartbeats) {
@@ -247,7 +339,8 @@ TEST(RingRules, OldCopyOfANodeThatPeersMarkDeadShowsIsolation) {
 TEST(RingRules, TwoIngestersAreDownOnlyAfterAPollAndThenStopWrites) {
     test::AnalyzerFixture scenario;
     scenario.allowFindings({"suspected"});
-    const base::Bytes state = makeRing("ring", {"a", "b", "c", "d", "e"}, scenario.now());
+    base::Bytes state = makeRing("ring", {"a", "b", "c", "d", "e"}, scenario.now());
+    state.append_range(makeRing(kLokiKey, {"a"}, scenario.now()));
     scenario.pollRound({"a", "b", "c"}, [&](auto& view) { view.dead("d").dead("e").state(state); });
     EXPECT_EQ(scenario.count(test::findCause("ring-unhealthy")), 0u);
     EXPECT_TRUE(scenario.status().undecidedUntil) << "a single run must wait for the polls";
@@ -278,6 +371,7 @@ TEST(RingRules, InstanceThatKeepsSendingHeartbeatsIsNotDown) {
 TEST(RingRules, LossOfOneZoneIsAWarningEvenBeforeItsNodesAreDead) {
     test::AnalyzerFixture scenario;
     test::RingBuilder ring("ring");
+    ring.addEmptyRing(kLokiKey);
     for (const std::string node : {"a", "b", "c1", "c2"}) {
         ring.instance(node, test::addressForName(node).toString(), kRingActive, node.substr(0, 1),
                       kRingStart - (node[0] == 'c' ? 100 : 0));
@@ -328,12 +422,13 @@ TEST(RingRules, IngestersOfDisjointGroupsAreNotSummed) {
               1);
 }
 
-TEST(RingRules, LastIngesterIsNeverHealthy) {
+TEST(RingRules, LastIngesterOfLokiIsNeverHealthy) {
     for (const bool hasSeenTombstone : {true, false}) {
         test::AnalyzerFixture scenario;
         for (std::uint64_t round = 0; round < 12; ++round) {
             test::RingBuilder ring("ring");
-            ring.instance("a", "10.0.0.1:9095", kRingActive, "", kRingStart + 5 * round);
+            ring.addEmptyRing(kLokiKey).instance("a", "10.0.0.1:9095", kRingActive, "",
+                                                 kRingStart + 5 * round);
             if (hasSeenTombstone && round == 0) {
                 ring.instance("b", "10.0.0.2:9095", kRingLeft, "", kRingStart);
             }
@@ -358,7 +453,7 @@ TEST(RingRules, ReportsMissingIngestersAndMixedProducts) {
     EXPECT_EQ(diagnose({"collectors/distributor", "rulers/ring"}), "No ingester in the ring");
     EXPECT_EQ(
         diagnose({"collectors/compactor", "collectors/index-gateway", "collectors/store-gateway"}),
-        "Clusters merged: Loki and Mimir share one gossip pool");
+        "Clusters merged: Loki and Mimir/Cortex share one gossip pool");
 }
 
 TEST(RingRules, PortForwardReportsTheOneResponse) {
@@ -430,26 +525,26 @@ TEST(RingRules, ForgottenOwnerIsNoRecovery) {
         EXPECT_EQ(scenario.status().headline.health,
                   isOnlyOwner ? Health::Critical : Health::Warning);
         EXPECT_EQ(scenario.findings()[0].text.english(),
-                  isOnlyOwner ? "Reads fail: partition 1 has no healthy owner"
+                  isOnlyOwner ? "Active partition without a live owner: 1"
                               : "Partition owner down: gone (partition 1)");
     }
 }
 
-TEST(RingRules, WritesNeedAnActivePartition) {
+TEST(RingRules, ReportsAPartitionRingWithoutAnActivePartition) {
     test::AnalyzerFixture scenario;
     pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
         ring.partition(0, PartitionState::Inactive, {"a"})
             .partition(1, PartitionState::Pending, {"b"});
     });
     EXPECT_EQ(scenario.text(test::findCause("ring-unavailable")),
-              "Writes fail: the partition ring has no active partition");
+              "No active partition in the partition ring");
     // After a scale-down, an inactive partition remains without an owner.
     pollRing(scenario, 30, [](test::RingBuilder& ring, auto) {
         ring.partition(1, PartitionState::Active, {"b"}, 2)
             .partition(2, PartitionState::Inactive, {});
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
-              "Gossip healthy: all 3 nodes alive, 1 of 1 active partitions readable");
+              "Gossip healthy: all 3 nodes alive, 1 of 1 active partitions with a live owner");
 }
 
 TEST(RingRules, PartitionRingWithoutPartitionsIsNotInUse) {
@@ -514,12 +609,62 @@ TEST(RingRules, IsIncompleteIfThereAreTooManyRings) {
 TEST(RingRules, HeadlineNamesARingThatIsNotDecoded) {
     test::AnalyzerFixture scenario;
     pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
-        ring.addOtherKey("collectors/new", "newRingDesc", 9)
+        ring.addOtherKey("collectors/new", kRingCodec, 9)
             .addOtherKey("ha-tracker/a", "replicaDesc", 9);
     });
     EXPECT_EQ(scenario.status().headline.text.english(),
               "Incomplete: 3 nodes alive, but a check fails (Rings: the ring collectors/new is not "
               "decoded)");
+}
+
+TEST(RingRules, UnknownKeysAndPartitionStatesAreShownAndAreNoFailure) {
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        ring.addOtherKey("ha-tracker/tenant/monitoring", "replicaDesc", 9)
+            .addOtherKey("partition-ring", "newRingDesc", 9)
+            .partition(0, static_cast<PartitionState>(9), {"a"});
+    });
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << scenario.dump();
+    EXPECT_TRUE(std::ranges::any_of(scenario.status().checks, [](const Check& check) {
+        return check.text.english().ends_with(
+            "not decoded: ha-tracker/tenant/monitoring and partition-ring");
+    }));
+}
+
+TEST(RingRules, FindingEndsWhenTheNodesReplaceEntriesFromTheFuture) {
+    constexpr std::uint64_t kTomorrow = kRingStart + 86'400;
+    test::AnalyzerFixture scenario;
+    pollRing(scenario, 3, [](test::RingBuilder& ring, auto) {
+        ring.instance("c", "10.0.0.3:9095", kRingActive, "", kTomorrow)
+            .partition(0, PartitionState::Active, {"a"}, kTomorrow, kTomorrow);
+    });
+    EXPECT_EQ(scenario.count(test::findCause("clock-skew")), 2u) << scenario.dump();
+    for (int round = 0; round < 15; ++round) {
+        pollRing(scenario, 1, [](test::RingBuilder& ring, auto now) {
+            ring.instance("c", "10.0.0.3:9095", kRingActive, "", now)
+                .partition(0, PartitionState::Active, {"a"}, kRingStart, kRingStart);
+        });
+        EXPECT_EQ(scenario.count(test::findCause("clock-skew")), scenario.findings().size())
+            << scenario.dump();
+    }
+    EXPECT_EQ(scenario.status().headline.health, Health::Healthy) << scenario.dump();
+}
+
+TEST(RingRules, HeartbeatInTheFutureIsReportedWhileOneCopyHasIt) {
+    test::AnalyzerFixture scenario;
+    for (std::uint64_t now = kRingStart; now < kRingStart + 120; now += 5) {
+        scenario.wait(5s).feed(WallClockSynced{base::WallTime(std::chrono::seconds(now))});
+        scenario.pollRound({"a", "b", "c"}, [now](test::ViewBuilder& view) {
+            const bool isOldVersion = view.build()->observer == "a";
+            view.state(test::RingBuilder("collectors/ring")
+                           .instance("a", "10.0.0.1:9095", kRingActive, "", now)
+                           .instance("b", "10.0.0.2:9095", kRingActive, "", now)
+                           .instance("c", "10.0.0.3:9095", kRingActive, "",
+                                     isOldVersion ? kRingStart + 86'400 : now)
+                           .build());
+        });
+        EXPECT_EQ(scenario.text(test::findCause("clock-skew")), "Heartbeat in the future: c");
+    }
 }
 
 TEST(RingRules, HeartbeatInTheFutureDoesNotExpire) {

@@ -36,10 +36,9 @@ void pollTempoCapture(test::AnalyzerFixture& scenario, const std::string& name) 
 
 TEST(TempoCaptures, StatusIsCriticalExactlyIfReadsFail) {
     const std::map<std::string, std::pair<Health, std::string>> expected{
-        {"healthy", {Health::Healthy, "2 of 2 active partitions readable"}},
+        {"healthy", {Health::Healthy, "2 of 2 active partitions with a live owner"}},
         {"one-owner-killed", {Health::Warning, "Instance down: live-store-zone-a-1"}},
-        {"both-owners-forgotten",
-         {Health::Critical, "Reads fail: partition 1 has no healthy owner"}}};
+        {"both-owners-forgotten", {Health::Critical, "Active partition without a live owner: 1"}}};
     for (const auto& [name, result] : expected) {
         test::AnalyzerFixture scenario;
         pollTempoCapture(scenario, name);
