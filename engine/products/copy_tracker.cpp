@@ -190,7 +190,11 @@ std::vector<CopyTracker::MissedUpdate> CopyTracker::findMissedUpdates(const std:
                 const auto index = table.records.findIndex(record.key);
                 if (index && record.version > table.records[*index].version &&
                     record.version > missed[*index].version) {
-                    missed[*index] = {record.version, newest, findTimes(copy, *other)[i].version,
+                    missed[*index] = {table.scope,
+                                      record.key,
+                                      record.version,
+                                      newest,
+                                      findTimes(copy, *other)[i].version,
                                       copy.receivedAt};
                 }
             }

@@ -58,6 +58,9 @@ public:
     };
     /// A record of which a peer has a newer version.
     struct MissedUpdate {
+        /// Valid until the tracker changes.
+        std::string_view scope;
+        std::string_view key;
         /// The peer's version of the record, and the highest version in that table of the peer.
         std::uint64_t version = 0;
         std::uint64_t newestVersion = 0;

@@ -14,6 +14,10 @@ constexpr std::size_t kMinLatePolls = 3;
 constexpr base::Duration kLatePollWindow = std::chrono::seconds(90);
 /// Polls that follow each other sooner count as one.
 constexpr base::Duration kLatePollSpacing = std::chrono::seconds(2);
+/// More than two of the default gossip intervals, so that an update in flight does not count.
+constexpr base::Duration kMinRepeatedEntryLag = std::chrono::milliseconds(500);
+constexpr std::uint64_t kMaxRepeatMilliseconds = 20'000;
+constexpr std::size_t kMinRepeatedEntries = 3;
 
 base::Duration measureEntryLag(const CopyTracker::MissedUpdate& update, base::Instant polledAt) {
     // The limit prevents an overflow.
@@ -24,6 +28,33 @@ base::Duration measureEntryLag(const CopyTracker::MissedUpdate& update, base::In
 }
 
 }  // namespace
+
+void LogLagTracker::countRepeatedEntries(const CopyTracker& copies,
+                                         const poller::MemberView& view) {
+    const auto previous = copies.copies().find(view.observer);
+    if (previous == copies.copies().end() || !view.hasCompleteState()) {
+        return;
+    }
+    const base::Instant polledAt = previous->second.requestedAt;
+    std::size_t count = 0;
+    for (const CopyTracker::MissedUpdate& update :
+         copies.findMissedUpdates(view.observer, kNotificationTable, polledAt - kLatePollWindow)) {
+        const auto record = view.state->records(kNotificationTable, update.scope).find(update.key);
+        const bool isReplacedSoon = record && record->version > update.version &&
+                                    record->version - update.version <= kMaxRepeatMilliseconds;
+        if (isReplacedSoon && measureEntryLag(update, polledAt) > kMinRepeatedEntryLag) {
+            ++count;
+        }
+    }
+    if (count == 0) {
+        return;
+    }
+    Replica& replica = m_replicas[view.observer];
+    replica.repeats.erase(replica.repeats.begin(),
+                          replica.repeats.lower_bound(view.requestedAt - kLatePollWindow));
+    replica.repeats[view.requestedAt] = count;
+    replica.laggedAt = view.requestedAt;
+}
 
 void LogLagTracker::handleCopy(const CopyTracker& copies, const std::string& node) {
     const auto copy = copies.copies().find(node);
@@ -69,10 +100,30 @@ bool LogLagTracker::Replica::isLagConfirmed(base::Instant now) const {
     return latePolls.size() == kMinLatePolls && now < latePolls.front().at + kLatePollWindow;
 }
 
+std::size_t LogLagTracker::Replica::countRepeats(base::Instant now) const {
+    std::size_t total = 0;
+    for (const auto& [at, count] : repeats) {
+        if (now < at + kLatePollWindow) {
+            total += count;
+        }
+    }
+    return total;
+}
+
+bool LogLagTracker::hasSignOfDuplicates(base::Instant now) const {
+    return std::ranges::any_of(m_replicas, [now](const auto& entry) {
+        const std::deque<LatePoll>& late = entry.second.latePolls;
+        const bool wasLate = !late.empty() && now < late.back().at + kLatePollWindow;
+        return wasLate || entry.second.countRepeats(now) > 0;
+    });
+}
+
 std::vector<std::string> LogLagTracker::listUndecided(base::Instant now) const {
     std::vector<std::string> names;
     for (const auto& [node, replica] : m_replicas) {
-        if (replica.laggedAt > now - kLatePollWindow && !replica.isLagConfirmed(now)) {
+        const bool isReported =
+            replica.isLagConfirmed(now) || replica.countRepeats(now) >= kMinRepeatedEntries;
+        if (replica.laggedAt > now - kLatePollWindow && !isReported) {
             names.push_back(node);
         }
     }
@@ -97,6 +148,13 @@ void LogLagTracker::report(const RuleContext& context, Reporter& out) const {
                 "{0} had not received {1} updates, one of them at least {2} after its notification",
                 node, worst.entries,
                 formatDuration(std::chrono::floor<std::chrono::seconds>(worst.lag))));
+        } else if (const std::size_t repeats = replica.countRepeats(snapshot.now());
+                   repeats >= kMinRepeatedEntries) {
+            names.push_back(node);
+            evidence.push_back(
+                phrase("{0} lacked the log entries of {1} notifications, each of which was "
+                       "followed by another one within 20 s",
+                       node, repeats));
         } else if (replica.recheckAt) {
             out.awaitPoll(snapshot, node, replica.polledAt, *replica.recheckAt);
         }
@@ -110,8 +168,8 @@ void LogLagTracker::report(const RuleContext& context, Reporter& out) const {
     }
     finding.text(phrase("Notification log lags on {0}", formatList(names, 2)))
         .evidence(evidence)
-        .evidence(
-            phrase("With the default peer timeout of 15 s, this causes duplicate notifications"))
+        .evidence(phrase(
+            "A replica repeats each notification whose log entry it has not received in time"))
         .advice(phrase("Check the metric alertmanager_cluster_messages_queued on each replica. If "
                        "it grows, lower cluster.gossip-interval and cluster.pushpull-interval, or "
                        "send fewer notifications."));

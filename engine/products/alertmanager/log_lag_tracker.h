@@ -26,14 +26,23 @@ namespace swimscope::products {
 ///     between the replicas' clocks cannot turn an update in flight into a lag.
 ///  3. Three late polls within 90 seconds are reported. The tracker requests them once a lag
 ///     exceeds 5 seconds.
+///  4. The replicas' timers are independent, so the margin before a repetition can be far below the
+///     peer timeout. The repetition also ends the lag, because it writes a new entry. An entry is
+///     therefore *repeated* if it lagged by half a second in one poll, and the next poll has a
+///     version that is at most 20 seconds newer. Three such entries within 90 seconds are reported.
 class LogLagTracker {
 public:
+    /// Applies rule 4. `copies` must not have received `view` yet.
+    void countRepeatedEntries(const CopyTracker& copies, const poller::MemberView& view);
     /// Measures the lag in the latest copy of `node`.
     void handleCopy(const CopyTracker& copies, const std::string& node);
     void remove(const std::string& node) { m_replicas.erase(node); }
     void report(const RuleContext& context, Reporter& out) const;
-    /// Returns the replicas that have lagged within the last 90 seconds, but not yet by rule 3.
+    /// Returns the replicas that have lagged within the last 90 seconds, but not yet by rule 3
+    /// or 4.
     std::vector<std::string> listUndecided(base::Instant now) const;
+    /// Returns true if there was a late poll or a repeated entry within the last 90 seconds.
+    bool hasSignOfDuplicates(base::Instant now) const;
 
 private:
     struct LatePoll {
@@ -47,10 +56,13 @@ private:
         base::Instant polledAt{};
         /// Set if another poll after this time can confirm a lag.
         std::optional<base::Instant> recheckAt;
-        /// The last poll with a lag of more than 5 seconds.
+        /// The last poll with a lag of more than 5 seconds or a repeated entry.
         std::optional<base::Instant> laggedAt;
+        /// The number of repeated entries in each recent poll that had any.
+        std::map<base::Instant, std::size_t> repeats;
 
         bool isLagConfirmed(base::Instant now) const;
+        std::size_t countRepeats(base::Instant now) const;
     };
 
     std::map<std::string, Replica> m_replicas;

@@ -230,6 +230,7 @@ void reportDisjointReplicas(const RuleContext& context, const CopyTracker& copie
 }  // namespace
 
 void ReplicaTracker::handleView(const poller::MemberView& view) {
+    m_lags.countRepeatedEntries(m_copies, view);
     m_copies.handleView(view);
     m_lags.handleCopy(m_copies, view.observer);
 }
@@ -287,7 +288,9 @@ void ReplicaTracker::summarize(const ClusterStatus& status, const ObservationSto
         check.text = phrase("Replica state: the state of {0} is malformed and cannot be compared",
                             formatList(malformed));
     } else if (const auto lagging = m_lags.listUndecided(status.at); !lagging.empty()) {
-        check.state = Check::State::Partial;
+        // One sign is too little for a finding, but rules out a healthy status.
+        check.state =
+            m_lags.hasSignOfDuplicates(status.at) ? Check::State::Pending : Check::State::Partial;
         check.text =
             phrase("Replica state not decided yet: the notification log was recently behind on {0}",
                    formatList(lagging));

@@ -338,6 +338,41 @@ TEST(ReplicaState, PollsWhenALagWouldExceedThePeerTimeout) {
     }
 }
 
+/// am-01 notifies for one of 60 groups each second, and am-02 receives the entry after `delay`.
+/// Four seconds later, there is another notification for the group, whose entry spreads at once.
+std::string findLagWithQuickRepeats(std::chrono::seconds delay) {
+    constexpr std::int64_t kRepeatSeconds = 4;
+    AnalyzerFixture scenario;
+    for (int round = 0; round < 8; ++round) {
+        std::vector<std::string> order = memberNames("am", 2);
+        if (round % 2 == 1) {
+            std::ranges::reverse(order);
+        }
+        pollWithUserState(scenario, order, 1, [&](const std::string& observer) {
+            const std::int64_t now = (scenario.now() - base::Instant{}) / 1s;
+            AlertmanagerBuilder builder;
+            for (std::int64_t sent = now - 59; sent <= now; ++sent) {
+                std::int64_t logged = sent;
+                if (now - sent >= kRepeatSeconds) {
+                    logged = sent + kRepeatSeconds;
+                } else if (observer == "am-02" && now - sent < delay.count()) {
+                    logged = sent - 60 + kRepeatSeconds;
+                }
+                builder.notification(std::to_string(sent % 60), "team",
+                                     kWall + std::chrono::seconds(logged));
+            }
+            return builder.build();
+        });
+        scenario.status();
+    }
+    return scenario.text(CauseCode::StateDiverged);
+}
+
+TEST(ReplicaState, ReportsAShortLagThatEndsWithARepeatedNotification) {
+    EXPECT_EQ(findLagWithQuickRepeats(10s), "Notification log lags on am-02");
+    EXPECT_EQ(findLagWithQuickRepeats(0s), "") << "a short group interval is no fault";
+}
+
 TEST(ReplicaState, AcceptsALagWithinThePeerTimeout) {
     AnalyzerFixture scenario;
     pollNotifications(scenario, 30, 12s);
@@ -353,7 +388,8 @@ TEST(ReplicaState, CheckIsUndecidedAfterALagThatIsNoFinding) {
     pollNotifications(scenario, 3, 25s);
     pollNotifications(scenario, 3, 0s);
     EXPECT_TRUE(scenario.findings().empty()) << scenario.dump();
-    EXPECT_EQ(findState(), Check::State::Partial);
+    EXPECT_EQ(findState(), Check::State::Pending);
+    EXPECT_FALSE(scenario.status().headline.isHealthy());
     pollNotifications(scenario, 40, 0s);
     EXPECT_EQ(findState(), Check::State::Checked);
 }
