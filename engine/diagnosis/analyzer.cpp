@@ -167,8 +167,9 @@ void Analyzer::Impl::updateFindings(const Observations& observed, const Evidence
         if (finding.since == base::Instant{}) {
             finding.since = now;
         }
-        // The remaining member views of the first round may lead to another conclusion.
-        if (isInFirstRound) {
+        // The remaining member views of the first round may lead to another conclusion. They cannot
+        // change a measured size, and the traffic budget delays them when the state is large.
+        if (isInFirstRound && finding.cause != CauseCode::LargeState) {
             match.isTentative = true;
         }
     }

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "engine/diagnosis/evidence/endpoint_observations.h"
+#include "engine/diagnosis/rules/application/large_state.h"
 #include "engine/diagnosis/rules/endpoint_format.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/status/udp_testing.h"
+#include "engine/poller/doctor/check_analysis.h"
 
 namespace swimscope::diagnosis {
 
@@ -103,6 +105,32 @@ bool needsUdpTest(const poller::EndpointCheckResult& check, const EndpointDiagno
     return finding.isHealthy() || mayBeFirewall || needsUdpToDecide(finding.candidates);
 }
 
+/// A large state is independent of the other causes, so it adds its evidence to any diagnosis. It
+/// becomes the cause only if there is no other, and if it is more than info.
+void addLargeState(const poller::EndpointCheckResult& check, EndpointDiagnosis& finding) {
+    const auto response = std::ranges::find(check.responses, poller::CheckReply::MemberList,
+                                            &poller::CheckResponse::reply);
+    if (response == check.responses.end()) {
+        return;
+    }
+    const std::optional<LargeState> large =
+        describeLargeState({.wireBytes = response->received,
+                            .isEncrypted = poller::isEncrypted(*response),
+                            .userStateBytes = response->userStateBytes,
+                            .rows = check.memberList});
+    if (!large) {
+        return;
+    }
+    finding.evidence.insert(finding.evidence.end(), large->evidence.begin(), large->evidence.end());
+    if (finding.isHealthy()) {
+        finding.text = phrase("{0}. {1}", large->title, finding.text);
+        finding.advice = large->advice;
+        if (large->severity != Severity::Info) {
+            finding.cause = CauseCode::LargeState;
+        }
+    }
+}
+
 }  // namespace
 
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
@@ -131,8 +159,11 @@ EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
         response != nullptr && response->reply != poller::CheckReply::MemberList) {
         finding.bytes = response->bytes;
     }
-    finding.advice =
-        needsUdpTest(check, finding) ? appendUdpTestOffer(message.advice) : message.advice;
+    finding.advice = message.advice;
+    addLargeState(check, finding);
+    if (needsUdpTest(check, finding)) {
+        finding.advice = appendUdpTestOffer(finding.advice);
+    }
     finding.inbound = inboundStatus(check);
     finding.joinAdvice = formatJoinAdvice(finding.inbound);
     if (const auto restriction = products.describeJoinRestriction(check.memberList);

@@ -54,7 +54,8 @@ bool preventsJoin(const EndpointDiagnosis& finding);
 
 using EndpointDiagnoses = std::vector<EndpointDiagnosis>;
 
-/// Diagnoses an endpoint. The cause is the first rule whose endpoint clause matches.
+/// Diagnoses an endpoint. The cause is the first rule whose endpoint clause matches, or else
+/// a large state.
 EndpointDiagnosis diagnoseEndpoint(const poller::EndpointCheckResult& check,
                                    const ProductList& products, const ConfiguredAgent& agent = {});
 /// Returns the most severe diagnosis, or the first one in a tie. `findings` must not be empty.

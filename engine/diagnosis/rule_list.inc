@@ -74,6 +74,7 @@ SWIMSCOPE_RULE(StaleSelfEntry)
 
 // Applications
 SWIMSCOPE_RULE(TooFewNodes)
+SWIMSCOPE_RULE(LargeState)
 SWIMSCOPE_RULE(StateDiverged)
 
 // Symptoms without a confirmed cause

@@ -14,7 +14,7 @@ inline constexpr std::size_t kMaxRows = 262144;
 inline constexpr std::size_t kMaxNameBytes = 1024;
 inline constexpr std::size_t kMaxMetaBytes = 4096;
 /// Maximum size of the application state stored per response.
-inline constexpr std::size_t kMaxUserStateBytes = 20u << 20;
+inline constexpr std::size_t kMaxUserStateBytes = 40u << 20;
 /// Maximum total size of the retained member views; see ViewBudget.
 inline constexpr std::size_t kMaxViewBytes = 512u << 20;
 /// Maximum total size of the node identities that are shared between member views.
@@ -51,7 +51,7 @@ inline constexpr std::size_t kMaxPeersPinged = 2;
 /// Maximum number of leading bytes stored to identify a protocol, and maximum total response size
 /// in an endpoint check.
 inline constexpr std::size_t kMaxResponsePrefixBytes = 4096;
-inline constexpr std::size_t kMaxCheckResponseBytes = 24u << 20;
+inline constexpr std::size_t kMaxCheckResponseBytes = 41u << 20;
 /// Maximum number of response bytes stored as evidence for a diagnosis.
 inline constexpr std::size_t kMaxEvidence = 64;
 /// Maximum total size of buffered incomplete responses. The largest response is truncated when the

@@ -112,6 +112,9 @@ struct MemberView {
     /// The records of the application state. Null if no product has recognized the state. The
     /// poller never sets it; see diagnosis::Analyzer::decodeState().
     DecodedStateRef state = {};
+    /// Size of the application state in the response before compression, even if the view does not
+    /// keep that state.
+    std::size_t userStateBytes = 0;
 
     /// Returns the row for `name`, or null if the node is not listed.
     const ViewRow* find(std::string_view name) const;

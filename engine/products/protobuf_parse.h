@@ -12,23 +12,24 @@ namespace swimscope::products {
 inline constexpr std::size_t kMaxIdentifierBytes = 256;
 
 /// Parses `bytes` into a generated protobuf message. Returns false if they are malformed or exceed
-/// app_protocols::kMaxProtobuf.
+/// `maxBytes`.
 template <typename Pb>
-bool parse(Pb& pb, base::BytesView bytes) {
-    return bytes.size() <= app_protocols::kMaxProtobuf &&
+bool parse(Pb& pb, base::BytesView bytes, std::size_t maxBytes = app_protocols::kMaxProtobuf) {
+    return bytes.size() <= maxBytes &&
            pb.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
 }
 
 /// Parses the first element of a repeated message field with the one-byte `tag`, and advances
 /// `bytes` past it. Returns false for another field or a malformed element.
 template <typename Pb>
-bool takeField(base::BytesView& bytes, std::uint8_t tag, Pb& pb) {
+bool takeField(base::BytesView& bytes, std::uint8_t tag, Pb& pb,
+               std::size_t maxBytes = app_protocols::kMaxProtobuf) {
     if (bytes.empty() || bytes.front() != tag) {
         return false;
     }
     bytes = bytes.subspan(1);
     const auto length = base::takeVarint(bytes);
-    if (!length || *length > bytes.size() || !parse(pb, bytes.first(*length))) {
+    if (!length || *length > bytes.size() || !parse(pb, bytes.first(*length), maxBytes)) {
         return false;
     }
     bytes = bytes.subspan(*length);

@@ -25,10 +25,12 @@ bool isAllowedType(StreamDecoder::Role role, MessageType type) {
 
 }  // namespace
 
-StreamDecoder::StreamDecoder(const Security& security, Role role, NodeParsing nodes)
+StreamDecoder::StreamDecoder(const Security& security, Role role, NodeParsing nodes,
+                             SizeLimits limits)
     : m_role(role),
       m_nodes(nodes),
-      m_unwrapper(security, /*expectsLabel=*/role == Role::Acceptor) {}
+      m_limits(limits),
+      m_unwrapper(security, /*expectsLabel=*/role == Role::Acceptor, limits) {}
 
 StreamDecoder::Progress StreamDecoder::feed(base::BytesView bytes) {
     if (m_progress != Progress::NeedMore) {
@@ -154,7 +156,8 @@ StreamDecoder::Progress StreamDecoder::readHeader() {
     if (isOutOfRange(header->nodes, kMaxPushPullNodes)) {
         return fail(Fault::TooLarge, phrase("push/pull node count exceeds the limit"));
     }
-    if (isOutOfRange(header->userStateLen, kMaxUserState)) {
+    const std::size_t maxState = m_limits == SizeLimits::Observer ? kMaxInflated : kMaxUserState;
+    if (isOutOfRange(header->userStateLen, maxState)) {
         return fail(Fault::TooLarge, phrase("user state exceeds the size limit"));
     }
     m_valuesLeft = static_cast<std::size_t>(header->nodes);

@@ -44,7 +44,8 @@ public:
     enum class NodeParsing { Eager, Deferred };
 
     /// `security` must outlive the decoder.
-    StreamDecoder(const Security& security, Role role, NodeParsing nodes = NodeParsing::Eager);
+    StreamDecoder(const Security& security, Role role, NodeParsing nodes = NodeParsing::Eager,
+                  SizeLimits limits = SizeLimits::Memberlist);
     // Not copyable, because decoded views point into the decoder.
     StreamDecoder(const StreamDecoder&) = delete;
     StreamDecoder& operator=(const StreamDecoder&) = delete;
@@ -95,6 +96,7 @@ private:
 
     Role m_role;
     NodeParsing m_nodes;
+    SizeLimits m_limits;
     StreamUnwrapper m_unwrapper;
     Progress m_progress = Progress::NeedMore;
 

@@ -59,8 +59,10 @@ std::optional<StreamError> inflateBody(base::BytesView body, base::Bytes& out) {
 
 }  // namespace
 
-StreamUnwrapper::StreamUnwrapper(const Security& security, bool expectsLabel)
-    : m_security(security), m_step(expectsLabel ? Step::Label : Step::Encryption) {}
+StreamUnwrapper::StreamUnwrapper(const Security& security, bool expectsLabel, SizeLimits limits)
+    : m_security(security),
+      m_limits(limits),
+      m_step(expectsLabel ? Step::Label : Step::Encryption) {}
 
 std::optional<StreamError> StreamUnwrapper::feed(base::BytesView bytes) {
     if (bytes.size() > kMaxStream - m_input.size()) {
@@ -125,8 +127,11 @@ std::optional<StreamError> StreamUnwrapper::decrypt() {
     for (std::size_t i = 1; i < kEncryptStreamHeader; ++i) {
         length = length << 8 | bytes[i];
     }
-    if (length > kMaxEncryptedStream) {
+    const auto makeSizeError = [] {
         return StreamError{StreamFault::TooLarge, phrase("encrypted block exceeds the size limit")};
+    };
+    if (length > (m_limits == SizeLimits::Observer ? kMaxInflated : kMaxEncryptedStream)) {
+        return makeSizeError();
     }
     if (bytes.size() < kEncryptStreamHeader + length) {
         return std::nullopt;
@@ -134,6 +139,10 @@ std::optional<StreamError> StreamUnwrapper::decrypt() {
     const base::Bytes aad = streamAad(bytes.first(kEncryptStreamHeader), m_security);
     const auto opened = decryptWithKeyring(
         m_security.keyring, bytes.subspan(kEncryptStreamHeader, length), aad, m_plain);
+    // memberlist checks the size first, so the right key would not help.
+    if (!opened && length > kMaxEncryptedStream) {
+        return makeSizeError();
+    }
     if (!opened) {
         return StreamError{StreamFault::Undecryptable, opened.error()};
     }

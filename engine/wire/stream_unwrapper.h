@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 
 #include "engine/base/bytes.h"
@@ -31,12 +32,20 @@ struct StreamError {
     base::LocalizedText reason;
 };
 
+/// The largest encrypted block and the largest user state that a stream may have.
+enum class SizeLimits : std::uint8_t {
+    Memberlist,  ///< kMaxEncryptedStream and kMaxUserState, as a member applies them.
+    /// kMaxInflated for both. A node also sends a state that its peers reject, and an observer must
+    /// read that state to explain its size.
+    Observer,
+};
+
 /// Incrementally removes the label, the encryption and the compression from one direction of a
 /// stream (protocol.md 2.4).
 class StreamUnwrapper {
 public:
     /// `security` must outlive the unwrapper.
-    StreamUnwrapper(const Security& security, bool expectsLabel);
+    StreamUnwrapper(const Security& security, bool expectsLabel, SizeLimits limits);
     // Not copyable, because m_layer points into the object.
     StreamUnwrapper(const StreamUnwrapper&) = delete;
     StreamUnwrapper& operator=(const StreamUnwrapper&) = delete;
@@ -74,6 +83,7 @@ private:
     base::BytesView rest() const { return base::BytesView(*m_layer).subspan(m_offset); }
 
     const Security& m_security;
+    SizeLimits m_limits;
     Step m_step;
     base::Bytes m_input;
     base::Bytes m_plain;

@@ -61,7 +61,7 @@ bool isTls(base::BytesView head) {
     return (head[0] == kAlert || head[0] == kHandshake) && head[1] == kMajorVersion;
 }
 
-bool isEncrypted(base::BytesView head) {
+bool hasEncryptedHeader(base::BytesView head) {
     if (head.size() < kEncryptedHeaderSize || head[0] != 0x0a || head[5] > 1) {
         return false;
     }
@@ -82,7 +82,7 @@ bool isMemberlistResponse(base::BytesView head) {
         case wire::MessageType::Err:
             return true;
         default:
-            return isEncrypted(head);
+            return hasEncryptedHeader(head);
     }
 }
 
@@ -138,10 +138,10 @@ CheckReply classifyPrefix(const RawCheckResponse& raw, std::string& detail) {
         detail = parsePlaintextError(head);
         return CheckReply::Plaintext;
     }
-    if (isEncrypted(head) && !raw.hasKey) {
+    if (hasEncryptedHeader(head) && !raw.hasKey) {
         return CheckReply::Encrypted;
     }
-    if (isEncrypted(head) && raw.fault == wire::StreamFault::Undecryptable) {
+    if (hasEncryptedHeader(head) && raw.fault == wire::StreamFault::Undecryptable) {
         return CheckReply::WrongKey;
     }
     if (isMemberlistResponse(head) && raw.fault == wire::StreamFault::TooLarge) {
@@ -169,7 +169,7 @@ CheckReply classifyReply(CheckKind kind, const RawCheckResponse& raw,
         return CheckReply::NotConnected;
     }
     if (raw.end == RawCheckResponse::End::Done && done != nullptr) {
-        return classifyMessage(*done, isEncrypted(raw.head), detail);
+        return classifyMessage(*done, hasEncryptedHeader(raw.head), detail);
     }
     if (raw.received > 0) {
         return classifyPrefix(raw, detail);
@@ -194,7 +194,14 @@ CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw
                                                                    raw.head.size(), kMaxEvidence)));
     response.received = raw.received;
     response.elapsed = raw.elapsed;
+    if (const auto* state = std::get_if<wire::PushPull>(done)) {
+        response.userStateBytes = state->userState.size();
+    }
     return response;
+}
+
+bool isEncrypted(const CheckResponse& response) {
+    return hasEncryptedHeader(response.bytes);
 }
 
 bool isOversized(const CheckResponse& response) {
@@ -282,6 +289,12 @@ std::optional<CheckRequest> nextRequestAfterClose(const EndpointCheckResult& res
 }
 
 std::optional<CheckRequest> nextRequestAfterTimeout(const EndpointCheckResult& result) {
+    // Without UDP, only the TCP ping shows that the node is running and may be encoding a large
+    // state. The second push/pull waits longer.
+    const bool hasJustAcked = result.responses.back().reply == CheckReply::Ack;
+    if (hasJustAcked && !result.hasUdpAck() && result.scope != CheckScope::Protocol) {
+        return CheckRequest{};
+    }
     constexpr std::array kFallbacks{CheckKind::Ping, CheckKind::TlsHello};
     return firstUntriedRequest(
         result, std::span(kFallbacks).first(result.hasUdpAck() ? 1 : kFallbacks.size()));

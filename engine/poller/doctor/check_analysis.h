@@ -36,7 +36,9 @@ struct RawCheckResponse {
 /// message if the end is End::Done.
 CheckResponse classifyResponse(CheckRequest request, const RawCheckResponse& raw,
                                const wire::StreamMessage* done);
-/// Returns true if the response announces a state that memberlist rejects for its size.
+/// Returns true if the response starts like an encrypted memberlist message.
+bool isEncrypted(const CheckResponse& response);
+/// Returns true if the response exceeds a limit of memberlist and could not be read.
 bool isOversized(const CheckResponse& response);
 /// Returns true if the expected node has acked a UDP ping for its name, and advertises the checked
 /// address. A node with several interfaces also acks at addresses that it does not advertise.

@@ -216,7 +216,9 @@ io::Task<CheckResponse> EndpointCheck::exchange(const CheckRequest& request) {
         m_context.contacts->addAdvertisedAddress(m_result.address, address);
     }
     const wire::Security security = selectSecurity(m_security, request);
-    wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer);
+    wire::StreamDecoder decoder(security, wire::StreamDecoder::Role::Dialer,
+                                wire::StreamDecoder::NodeParsing::Eager,
+                                wire::SizeLimits::Observer);
     RawCheckResponse raw;
     raw.hasKey = m_result.keys > 0;
 
@@ -286,7 +288,9 @@ io::Task<> EndpointCheck::readResponse(Connection& connection, CheckKind kind,
     Input input = co_await connection.receive(m_context.now() + followUpDelay);
     const bool needsMemberList =
         kind == CheckKind::AsConfigured && m_result.scope != CheckScope::Protocol;
-    if (input.kind == Input::Timeout && needsMemberList && m_result.hasUdpAck()) {
+    const CheckResponse* tcpPing = m_result.find(CheckKind::Ping);
+    const bool isRunning = m_result.hasUdpAck() || (tcpPing && tcpPing->reply == CheckReply::Ack);
+    if (input.kind == Input::Timeout && needsMemberList && isRunning) {
         // The node is running and may be encoding a large state, so wait as long as memberlist
         // does.
         input = co_await connection.receive(deadline);

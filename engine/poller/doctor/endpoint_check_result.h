@@ -109,6 +109,8 @@ struct CheckResponse {
     std::size_t received = 0;
     base::Duration elapsed{};
     base::Endpoint address;
+    /// Size of the application state in a member list, before compression.
+    std::size_t userStateBytes = 0;
 };
 
 /// Result of a series of UDP pings.

@@ -98,6 +98,7 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
         readRows(reader, identities, budget.availableBytes(), port, response);
 
     const base::BytesView state = reader.userState();
+    response.userStateBytes = state.size();
     if (!reader.isUserStateComplete()) {
         markPartial(response, base::phrase("the application state is truncated"));
     }

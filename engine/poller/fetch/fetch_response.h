@@ -16,6 +16,8 @@ struct FetchResponse {
     /// Sorted by name, without duplicates.
     std::vector<ViewRow> rows;
     base::Bytes userState;
+    /// Size of the received state, even if `userState` does not keep it.
+    std::size_t userStateBytes = 0;
     StateOmission omitted;
     /// True if some of the announced data is missing. `reason` describes what is missing.
     bool partial = false;

@@ -199,7 +199,7 @@ io::Task<Input> TcpRequest::connect(base::Instant deadline) {
 io::Task<Input> TcpRequest::readResponse(wire::StreamDecoder::NodeParsing parsing,
                                          base::Instant deadline) {
     m_decoder.emplace(m_context.peerSecurity.forResponses(), wire::StreamDecoder::Role::Dialer,
-                      parsing);
+                      parsing, wire::SizeLimits::Observer);
     Input input;
     while (m_progress == Progress::NeedMore) {
         m_onProgress();
@@ -265,6 +265,7 @@ MemberView TcpRequest::makeView(FetchResponse response, base::Instant requestedA
     view.address = m_connection.address();
     view.rows = std::move(response.rows);
     view.userState = std::move(response.userState);
+    view.userStateBytes = response.userStateBytes;
     view.omitted = response.omitted;
     view.lease = std::move(response.lease);
     view.partial = response.partial;

@@ -6,6 +6,7 @@
 #include <sstream>
 #include <utility>
 
+#include "engine/poller/limits.h"
 #include "engine/products/alertmanager/alertmanager_records.h"
 #include "engine/products/protobuf_parse.h"
 
@@ -223,7 +224,9 @@ bool decodeAlertmanagerState(base::BytesView bytes, diagnosis::StateBuilder& out
     std::vector<AlertmanagerKey> undecoded;
     for (std::size_t count = 0; !bytes.empty(); ++count) {
         alertmanager::PartPb part;
-        if (count == kMaxAlertmanagerParts || !takeField(bytes, kPartTag, part) ||
+        // One part has all silences, so it can be as large as the state.
+        if (count == kMaxAlertmanagerParts ||
+            !takeField(bytes, kPartTag, part, poller::kMaxUserStateBytes) ||
             part.key().size() > kMaxIdentifierBytes) {
             return false;
         }

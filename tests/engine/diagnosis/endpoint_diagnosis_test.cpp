@@ -508,20 +508,83 @@ TEST(EndpointDiagnosis, WaitsAsLongAsMemberlistForARunningNode) {
     EXPECT_FALSE(diagnoseSlowNode(member, member.encodeState(), 11s).value().isHealthy());
 }
 
-TEST(EndpointDiagnosis, NamesAStateAboveTheSizeLimit) {
-    const base::Bytes state = wire::encodePushPull(/*join=*/false, {}, base::Bytes(21u << 20));
-    const auto expectNamed = [](const FakeMember& member, const base::Bytes& response) {
-        for (const base::Duration delay : {0s, 4s}) {
-            const auto finding = diagnoseSlowNode(member, response, delay);
-            expectComplete(finding, CauseCode::BrokenOff);
-            EXPECT_NE(finding.value().text.english().find("20 MiB"), std::string::npos);
+TEST(EndpointDiagnosis, RepeatsThePushPullOnceForANodeThatAcksOnlyOverTcp) {
+    for (const bool isSecondAnswered : {true, false}) {
+        FakeMember member;
+        member.udp = false;
+        ScriptedPeer peer;
+        member.attachTo(peer);
+        peer.stream = [&](const base::Bytes& request) {
+            const bool isSilent = peer.streams == 1 || (peer.streams == 3 && !isSecondAnswered);
+            return isSilent ? StreamResponse{} : member.stream(request);
+        };
+        const auto finding = diagnoseAt(peer);
+        ASSERT_TRUE(finding);
+        EXPECT_EQ(finding->cause == CauseCode::UdpBlocked, isSecondAnswered);
+        EXPECT_TRUE(isSecondAnswered || peer.streams == 3);
+    }
+}
+
+/// Returns the push/pull of the node "a", whose list also has `departed` nodes of 500 bytes.
+base::Bytes encodeLargeState(std::size_t departed, std::size_t userStateBytes) {
+    const base::Endpoint address = *base::Endpoint::parse(kAddress);
+    const base::Bytes versions{1, 5, 2, 0, 0, 0};
+    const base::Bytes meta(430, 'm');
+    std::vector<std::string> names{"a"};
+    for (std::size_t i = 0; i < departed; ++i) {
+        names.push_back("w" + std::to_string(i));
+    }
+    std::vector<wire::PushNodeState> nodes;
+    for (const std::string& name : names) {
+        wire::PushNodeState& node = nodes.emplace_back();
+        node.name = name;
+        node.addr = address.ip.bytes();
+        node.port = address.port;
+        node.vsn = versions;
+        if (name != "a") {
+            node.meta = meta;
+            node.state = static_cast<std::int64_t>(wire::NodeState::Left);
         }
-    };
+    }
+    return wire::encodePushPull(/*join=*/false, nodes, base::Bytes(userStateBytes));
+}
+
+TEST(EndpointDiagnosis, NamesWhatFillsAnEncryptedPushPull) {
     FakeMember member;
-    expectNamed(member, state);
-    expectNamed(member, wire::compressStream(state));
     member.security = test::makeSecurity({test::testKey('A')});
-    expectNamed(member, member.sealMessage(state));
+    const auto expectText = [&member](std::size_t departed, std::size_t userStateBytes,
+                                      std::string_view text) {
+        const auto finding = diagnoseSlowNode(
+            member, member.sealMessage(encodeLargeState(departed, userStateBytes)), 4s);
+        expectComplete(finding, CauseCode::LargeState);
+        EXPECT_TRUE(finding.value().text.english().starts_with(text)) << finding->text.english();
+        EXPECT_EQ(mentions(finding.value().advice.english(), "0.3.1"), departed > 0);
+    };
+    expectText(0, 13u << 20, "Push/pull near the 20 MiB limit: mostly application data.");
+    expectText(45'000, 0, "Push/pull above the 20 MiB limit: mostly the member list.");
+    expectComplete(diagnoseSlowNode(member, member.sealMessage(encodeLargeState(0, 11u << 20)), 0s),
+                   kHealthy);
+}
+
+TEST(EndpointDiagnosis, LargePlaintextStateIsNoFaultButNeedsAction) {
+    const base::Bytes state = encodeLargeState(0, 21u << 20);
+    for (const base::Bytes& response : {state, wire::compressStream(state)}) {
+        const auto finding = diagnoseSlowNode(FakeMember(), response, 0s);
+        expectComplete(finding, kHealthy);
+        EXPECT_TRUE(
+            finding.value().text.english().starts_with("Application data above the 20 MiB"));
+        EXPECT_FALSE(mentions(finding.value().advice.english(), "No action"));
+    }
+}
+
+TEST(EndpointDiagnosis, BlamesNoPartOfAStateThatItCannotRead) {
+    FakeMember member;
+    member.security = test::makeSecurity({test::testKey('A')});
+    const auto finding = diagnoseSlowNode(member, hexReply("0a0400000001").bytes, 4s);
+    expectComplete(finding, CauseCode::BrokenOff);
+    EXPECT_TRUE(mentions(finding.value().text.english(), "20 MiB"));
+    EXPECT_TRUE(mentions(finding.value().advice.english(), "member list"));
+    EXPECT_TRUE(mentions(finding.value().advice.english(), "application's data"));
 }
 
 TEST(EndpointDiagnosis, OneLateCloseDoesNotProveALabel) {

@@ -9,10 +9,15 @@ EndpointMessage describeTruncatedResponse(const CheckedEndpoint& check) {
     const poller::CheckResponse& first = check.first();
     if (poller::isOversized(first)) {
         return {
-            phrase("The state of the node at {0} exceeds the memberlist limit of 20 MiB, so no "
-                   "node can join through it.",
-                   check.address.toString()),
-            phrase("Check which application data makes the state so large, and reduce that data."),
+            poller::isEncrypted(first)
+                ? phrase("The encrypted push/pull of the node at {0} exceeds the memberlist limit "
+                         "of 20 MiB, so joins through that node fail.",
+                         check.address.toString())
+                : phrase("The push/pull of the node at {0} is too large to be read. Since version "
+                         "0.6.0, memberlist rejects more than 20 MiB of application data.",
+                         check.address.toString()),
+            phrase("Check the number of nodes in the member list, including those that have left, "
+                   "and the size of the application's data."),
             &first};
     }
     return {first.detail.empty()

@@ -373,6 +373,19 @@ TEST(ReplicaState, ReportsAShortLagThatEndsWithARepeatedNotification) {
     EXPECT_EQ(findLagWithQuickRepeats(0s), "") << "a short group interval is no fault";
 }
 
+TEST(ReplicaState, DecodesSilencesAboveTheLimitOfNewerMemberlistVersions) {
+    AlertmanagerBuilder builder;
+    for (int i = 0; i < 21; ++i) {
+        builder.silence("id-" + std::to_string(i), std::string(1u << 20, 'c'), kWall + 1h);
+    }
+    const base::Bytes bytes = builder.build();
+    ASSERT_GT(bytes.size(), 21u << 20);
+    const poller::DecodedStateRef state = test::decodeState(bytes);
+    ASSERT_TRUE(state);
+    EXPECT_EQ(state->programName, "Alertmanager");
+    EXPECT_FALSE(state->isTruncated);
+}
+
 TEST(ReplicaState, AcceptsALagWithinThePeerTimeout) {
     AnalyzerFixture scenario;
     pollNotifications(scenario, 30, 12s);
