@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/diagnosis/evidence/connectivity_evidence.h"
 #include "engine/diagnosis/rules/rule.h"
 
 namespace swimscope::diagnosis {
@@ -19,6 +20,20 @@ bool areCulpritsTested(const RuleContext& context, const Finding& finding, Predi
         const bool isAlive = status && status->verdict() == Verdict::Alive;
         return !isAlive || status->isSwimscopeNode() || hasResult(node);
     });
+}
+
+/// Returns true if the failing link is part of a fault that a rule reports.
+bool isAccountedFor(const RuleContext& context, const BrokenLink& broken, const PeerLink& link) {
+    const LinkPattern& pattern = context.evidence.connectivity.links;
+    const auto hasOwnFault = [&](const std::string& node) {
+        return std::ranges::contains(pattern.cutOffNodes, node) ||
+               !canTestLinks(context.snapshot, context.evidence, node);
+    };
+    const bool isListed = std::ranges::contains(pattern.failedLinks, &link,
+                                                [](const auto* entry) { return &entry->second; });
+    const bool isPartOfOther =
+        !pattern.groups.empty() || hasOwnFault(broken.from) || hasOwnFault(broken.to);
+    return isListed || isPartOfOther;
 }
 
 }  // namespace
@@ -65,8 +80,12 @@ Retest checkLinkRetest(const RuleContext& context, const Finding& finding) {
             return true;
         }
         const PeerLink* link = context.store.links.find(broken.from, broken.to);
-        return link && (link->failures() == 0 ||
-                        link->lastFailure() > snapshot.now() - kLinkFailureLifetime);
+        if (!link || link->failures() == 0) {
+            return link != nullptr;
+        }
+        // A lost packet on another link hides this one for a while, which is no recovery.
+        return link->lastFailure() > snapshot.now() - kLinkFailureLifetime &&
+               isAccountedFor(context, broken, *link);
     };
     return rateUdpRetest(context, std::ranges::all_of(finding.links, isTested));
 }

@@ -26,7 +26,7 @@ Retest rateUdpRetest(const RuleContext& context, bool hasResult);
 Retest checkPollRetest(const RuleContext& context, const Finding& finding);
 /// Requires a current ping series to the culprits or, without culprits, an ack from any node.
 Retest checkPingRetest(const RuleContext& context, const Finding& finding);
-/// Requires a result for each of Finding::links that is not an expired failure.
+/// Requires each of Finding::links to work, or to fail as a part of another reported fault.
 Retest checkLinkRetest(const RuleContext& context, const Finding& finding);
 /// Requires only that the session sends UDP probes.
 Retest checkUdpRetest(const RuleContext& context, const Finding& finding);
