@@ -85,7 +85,8 @@ void combineWidespreadMatches(std::vector<Match>& matches, const NodeConditions&
     const auto signs = std::stable_partition(matches.begin(), matches.end(), [&](const Match& m) {
         return !isSignOfInstability(m, conditions);
     });
-    FindingBuilder summary(CauseCode::Unresponsive, Severity::Warning, kClusterWideSubject);
+    // The rule's own finding for several nodes has this subject, so one continues the other.
+    FindingBuilder summary(CauseCode::Unresponsive, Severity::Warning, /*subject=*/"");
     std::map<std::string, int> scores;
     std::map<CauseCode, std::size_t> confirmed;
     for (const Match& match : std::span(signs, matches.end())) {
