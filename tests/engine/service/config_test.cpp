@@ -51,9 +51,15 @@ TEST(Config, DefaultsToLoopbackAndARecordedObserveSession) {
     EXPECT_EQ(config->socket, "/run/s.sock");
     const session::LiveSettings settings = config->clusters.at(0).settings;
     EXPECT_EQ(settings.mode, session::AccessMode::Observe);
-    EXPECT_TRUE(settings.alwaysPing);
+    EXPECT_FALSE(settings.alwaysPing);
     EXPECT_EQ(settings.recording->file, "/state/prod.swimscope");
     EXPECT_EQ(settings.recording->retention, recording::Retention());
+}
+
+TEST(Config, PingsOnlyWhenAsked) {
+    const auto config = parse(kMinimalCluster + "always_ping = true\n");
+    ASSERT_TRUE(config) << config.error();
+    EXPECT_TRUE(config->clusters.at(0).settings.alwaysPing);
 }
 
 TEST(Config, EveryKeyReachesTheSession) {

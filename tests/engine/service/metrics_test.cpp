@@ -234,16 +234,26 @@ TEST_F(Metrics, AcksDoNotLowerTheLossWhileTimeoutsOfTheirPeriodArePending) {
     }
 }
 
+TEST_F(Metrics, RttOverTcpIsLabeled) {
+    handle(events::Measurement(events::Ping{
+        .result = {"a", m_now, diagnosis::PingOutcome::Acked, std::chrono::seconds(2), true}}));
+    finishRound(1);
+    EXPECT_EQ(scrape("rtt").at(0),
+              R"(swimscope_rtt_seconds{cluster="prod",percentile="50",transport="tcp"} 2)");
+    EXPECT_EQ(scrape("ping_loss"), Lines{});
+}
+
 TEST_F(Metrics, RttPercentilesCoverTheLastMinute) {
     for (int i = 100; i > 0; --i) {
         handle(events::Measurement(events::Ping{
             .result = {"a", m_now, diagnosis::PingOutcome::Acked, std::chrono::seconds(i)}}));
     }
     finishRound(1);
-    EXPECT_EQ(scrape("rtt"),
-              (Lines{R"(swimscope_rtt_seconds{cluster="prod",percentile="50"} 50)",
-                     R"(swimscope_rtt_seconds{cluster="prod",percentile="90"} 90)",
-                     R"(swimscope_rtt_seconds{cluster="prod",percentile="99"} 99)"}));
+    EXPECT_EQ(
+        scrape("rtt"),
+        (Lines{R"(swimscope_rtt_seconds{cluster="prod",percentile="50",transport="udp"} 50)",
+               R"(swimscope_rtt_seconds{cluster="prod",percentile="90",transport="udp"} 90)",
+               R"(swimscope_rtt_seconds{cluster="prod",percentile="99",transport="udp"} 99)"}));
     m_now += std::chrono::seconds(61);
     finishRound(1);
     EXPECT_EQ(scrape("rtt"), Lines{});

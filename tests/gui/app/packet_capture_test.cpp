@@ -28,6 +28,7 @@ class PacketCaptureTest : public QObject {
         settings.seeds = {m_fixture->cluster.seed()};
         settings.mode = mode;
         settings.source = source;
+        settings.alwaysPing = true;
         settings.approveCommand();
         QCOMPARE(m_fixture->bridge->start(settings), QString());
         m_fixture->advance();

@@ -22,7 +22,8 @@ struct ChurningCluster {
     static constexpr std::size_t kAddresses = 240;
 
     ChurningCluster() : recorded(makeOptions()) {
-        recorded.connect({.file = folder.filePath("churn.swimscope").toStdString()});
+        recorded.connect({.file = folder.filePath("churn.swimscope").toStdString()},
+                         [](session::LiveSettings& settings) { settings.alwaysPing = true; });
         session::SimulatedHost& host = *recorded.hosts.back();
         host.onRecord = [this](const events::EventRecord& record) { handle(record); };
         // Expensive evaluations are less frequent, which shortens the test.

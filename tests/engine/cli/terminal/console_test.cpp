@@ -251,7 +251,7 @@ TEST(Console, CompletesCommandsOptionsAndNodes) {
     EXPECT_EQ(completeConsoleLine("send d", nodes).candidates, (Candidates{"db"}));
     EXPECT_EQ(completeConsoleLine("keys a", nodes).candidates, (Candidates{"add"}));
     EXPECT_TRUE(completeConsoleLine("members ", nodes).candidates.empty());
-    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 25u);
+    EXPECT_EQ(completeConsoleLine("", nodes).candidates.size(), 27u);
 }
 
 TEST(Console, QuotesCompletionsWithSpecialCharacters) {

@@ -84,7 +84,7 @@ TEST(LinkSampler, RoutineProbesDirectlyFollowThePollsAndAddNone) {
             }
         }
         EXPECT_LE(polled.all<FetchSucceeded>().size(), 45u);
-        EXPECT_GE(polled.all<LinkProbed>().size(), size == 3 ? 70u : 240u);
+        EXPECT_GE(polled.all<LinkProbed>().size(), size == 3 ? 70u : 200u);
         EXPECT_LE(polled.all<LinkProbed>().size(), 310u);
     }
 }

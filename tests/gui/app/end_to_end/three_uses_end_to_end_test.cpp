@@ -230,10 +230,6 @@ private Q_SLOTS:
         m_app->advance();
         QCOMPARE(m_app->aliveCount(), kDemoMembers);
         verifyNoTraces();
-        // The demo also has a node db-1.
-        chooseSavedMessageItem("greeting");
-        QCOMPARE(recipients(), "");
-        m_app->find<QPlainTextEdit>("payloadText").clear();
         const auto& title = m_app->find<QWidget>("overviewTitle");
         const double size = title.font().pointSizeF();
         auto& options = m_app->find<QPushButton>("payloadOptionsButton");

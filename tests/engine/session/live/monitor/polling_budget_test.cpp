@@ -239,7 +239,9 @@ TEST(PollingBudget, ResumeFindsSeedThatDiedDuringPause) {
     session.run(5min);
     EXPECT_EQ(session.dump(), "");
     session.polled.host.submit(SetPollingCommand{.paused = false});
-    EXPECT_TRUE(session.waitForFinding(CauseCode::Dead, "n-0001", 15s)) << session.dump();
+    EXPECT_TRUE(session.waitForFinding(CauseCode::Dead, "gone while not observed", 15s))
+        << session.dump();
+    EXPECT_TRUE(session.dump().contains("n-0001")) << session.dump();
     EXPECT_TRUE(std::ranges::none_of(session.takeChanges(), [](const diagnosis::Change& change) {
         return change.kind == diagnosis::Change::Kind::ConnectionLost;
     }));
