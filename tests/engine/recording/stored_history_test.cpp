@@ -83,11 +83,11 @@ TEST_P(HistoryOf080, HasItsSummary) {
     const Lines expected{
         "observed 0-169152",
         "db-1 127.0.0.4:7003 role=db, unknown 85-316, alive 316-169152",
-        "monitor 127.0.0.9:7950 rack=a 1 swimscope=0.8.0 team=支付, alive 200-144713, left "
-        "144713-169152",
+        ("monitor 127.0.0.9:7950 rack=a 1 swimscope=0.8.0 team=支付, alive 200-144713, left "
+         "144713-169152"),
         "web-1 127.0.0.2:7001 role=web, alive 85-169152",
-        "web-2 127.0.0.3:7002 role=web, unknown 85-200, alive 200-100201, suspect 100201-104238, "
-        "dead 104238-169152",
+        ("web-2 127.0.0.3:7002 role=web, unknown 85-200, alive 200-100201, suspect 100201-104238, "
+         "dead 104238-169152"),
         "Node down: web-2 (connection refused) 100193-169152, detected 104238, resolved false",
         "Too few nodes: 2 alive, 3 expected 104238-169152, detected 104238, resolved false",
         "100201 web-2: suspected by monitor",
