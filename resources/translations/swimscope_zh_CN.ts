@@ -13672,6 +13672,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Available only while UDP is withheld from an unknown program</source>
             <translation>仅在未向未知程序发送 UDP 时可用</translation>
         </message>
+        <message>
+            <source>Test UDP…</source>
+            <translation>测试 UDP…</translation>
+        </message>
     </context>
     <context>
         <name>ExportRecordingDialog</name>

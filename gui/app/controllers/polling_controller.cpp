@@ -108,6 +108,8 @@ void PollingController::addUdpTestAction(WindowMenus& menus) {
                  reasonIf(!status.cluster().isUdpWithheld,
                           tr("Available only while UDP is withheld from an unknown program"))});
         });
+    // Links show this text. Qt would keep the mnemonic that Chinese appends in parentheses.
+    action->setIconText(tr("Test UDP…"));
     m_widgets.pages->overview().setUdpTestAction(*action);
     m_widgets.pages->timeline().details().setUdpTestAction(*action);
 }
