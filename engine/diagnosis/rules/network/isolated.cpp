@@ -1,3 +1,4 @@
+#include "engine/diagnosis/rules/application/agent_join.h"
 #include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
@@ -41,6 +42,9 @@ void describeUnjoinedNode(const RuleContext& context, const NodeEvidence& node,
         .evidence(phrase("The node never joined, did not rejoin after a restart, or was cut off "
                          "until it reaped its peers"))
         .advice(advice);
+    if (target && node.name() == context.store.agent.node.text()) {
+        describeAgentJoin(context, target->address(), finding);
+    }
 }
 
 void reportIsolatedNode(const RuleContext& context, const NodeEvidence& node,

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "engine/diagnosis/rules/application/agent_join.h"
 #include "engine/diagnosis/rules/network/group_text.h"
 
 namespace swimscope::diagnosis {
@@ -9,7 +10,6 @@ namespace {
 /// Reports groups that do not list each other as alive, without evidence of a network failure.
 void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
-    // The configured agent's join addresses have led to the other groups.
     const std::string& agent = context.store.agent.node.text();
     std::vector<std::string> suspects = groups.back();
     if (!agent.empty() && std::ranges::count(suspects, agent) == 0) {
@@ -37,10 +37,11 @@ void reportDisjointGroups(const RuleContext& context, FindingBuilder& finding) {
     // The agent's configuration states that the groups belong together.
     if (groups.size() == 2 && std::ranges::count(groups, std::vector{agent}) > 0) {
         finding.severity(Severity::Warning)
-            .text(phrase("Agent not in its peers' cluster: {0}", agent))
-            .advice(phrase("Check the log of {0} for the reason why its join fails. Its join "
-                           "addresses respond to Swimscope.",
-                           agent));
+            .text(phrase("Agent not in its peers' cluster: {0}", agent));
+        const bool isFirst = groups.front() == std::vector{agent};
+        if (const MemberStatus* peer = selectJoinTarget(context, groups[isFirst ? 1 : 0])) {
+            describeAgentJoin(context, peer->address(), finding);
+        }
         return;
     }
     // Only Serf lists failed nodes for long enough to rule out an old partition.

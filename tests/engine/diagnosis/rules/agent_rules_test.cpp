@@ -50,6 +50,37 @@ TEST_F(AgentRules, OfTwoLoneNodesTheAgentIsTheOneThatHasNotJoined) {
     EXPECT_EQ(headline(), "Agent not in its peers' cluster: c");
 }
 
+TEST_F(AgentRules, AdviceStatesOnlyWhatThePollsOfItsJoinAddressesHaveShown) {
+    const base::Endpoint dead = test::addressForName("z");
+    const std::string peer = test::addressForName("d").toString();
+    struct Case {
+        std::vector<std::string> joinAddresses;
+        bool hasUnknownJoinAddresses;
+        std::string advice;
+    };
+    const std::vector<Case> cases{
+        {{}, false, "its configuration has no join address"},
+        {{}, true, "and its log for the reason"},
+        {{"unpolled.example:1"}, false, "and its log for the reason"},
+        {{address.toString()}, false, "reaches no peer at " + address.toString() + "."},
+        {{dead.toString()}, false, "reaches no peer at " + dead.toString() + "."},
+        {{dead.toString()}, true, "and its log for the reason"},
+        {{dead.toString(), peer}, false, "reaches a peer at " + peer + "."}};
+    for (const std::vector<std::string>& peers : {std::vector<std::string>{"d"}, {"d", "e"}}) {
+        for (const Case& each : cases) {
+            scenario.feed(ConfiguredAgent{.location = ConfiguredAgent::Location::Known,
+                                          .address = address,
+                                          .joinAddresses = each.joinAddresses,
+                                          .hasUnknownJoinAddresses = each.hasUnknownJoinAddresses});
+            scenario.feed(poller::FetchFailed{dead, "", {}, poller::FetchError::Refused});
+            poll({peers, {"c"}});
+            ASSERT_EQ(scenario.findings().size(), 1u) << scenario.dump();
+            const std::string advice = scenario.findings()[0].advice.english();
+            EXPECT_TRUE(advice.contains(each.advice)) << advice;
+        }
+    }
+}
+
 TEST_F(AgentRules, NothingListensOnlyAfterARefusal) {
     scenario.allowFindings({"unreachable seeds"});
     poll({{"a", "b"}}, poller::FetchError::TimedOut);
