@@ -254,8 +254,8 @@ TEST_F(IncidentReport, ListsEachFaultAndCollapsesLongEvidence) {
         addResolved(between(start, start + 15s)).evidence.assign(7, base::verbatim("line"));
     }
     render();
-    expectInOrder({"<h3>[1] a down at least 3 times, about 15 s each", "<h4>Node down: a",
-                   "12:10:00", "<summary>2 more<", "12:11:00", "12:12:00"});
+    expectInOrder({"<h3>[1] a stopped responding at least 3 times, about 15 s each",
+                   "<h4>Node down: a", "12:10:00", "<summary>2 more<", "12:11:00", "12:12:00"});
     EXPECT_FALSE(has("more findings"));
 }
 

@@ -873,7 +873,7 @@ TEST(ServerRules, FailedServerStaysLostAfterAutopilotRemovesIt) {
 
 const std::map<poller::FetchError, std::string> kServerFailureTitles{
     {poller::FetchError::Refused, "Consul server down: s3 (connection refused)"},
-    {poller::FetchError::TimedOut, "Consul server down: s3 (host down or unreachable)"},
+    {poller::FetchError::TimedOut, "Consul server unreachable from here: s3 (marked dead)"},
     {poller::FetchError::Unresponsive,
      "Consul server hung: s3 (accepts TCP connections, no response)"}};
 
@@ -1169,7 +1169,8 @@ TEST(ServerRules, AdviceForADeadClientDuringAnOutageIsARestart) {
     const auto findings = scenario.findings();
     const auto client = std::ranges::find(findings, "c1", &Finding::subject);
     ASSERT_NE(client, findings.end()) << scenario.dump();
-    EXPECT_EQ(client->advice.english(), "Restart c1");
+    EXPECT_EQ(client->advice.english(),
+              "Restart c1, and check its log and the system log for why it exited.");
 }
 
 /// Polls the servers s1 to s3 and the clients c1 to c3. Only s1 and c1 are a separate group in the

@@ -290,7 +290,7 @@ private:
     /// Returns the state with which a text starts. Serf's "leaving" refines a state.
     static QString parseState(const QString& text) {
         const QString word = text.section(QRegularExpression("\\W"), 0, 0).toLower();
-        return Values{{"leaving", "alive"}}.value(word, word);
+        return Values{{"leaving", "alive"}, {"unreachable", "dead"}}.value(word, word);
     }
     /// The report shortens longer lists.
     static void addPeriod(Values& periods, const QString& node, const QString& state,
