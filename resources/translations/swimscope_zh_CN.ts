@@ -80,10 +80,6 @@
             <translation>请检查本机和各副本的时钟。如果时钟正确，请同时停止所有副本并删除其存储的通知日志，这些日志会导致通知缺失或重复。</translation>
         </message>
         <message>
-            <source>Check the clocks of {0} and of this host. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time.</source>
-            <translation>请检查 {0} 和本机的时钟。如果时钟正确，请等到该日期、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。</translation>
-        </message>
-        <message>
             <source>Check the firewalls, routes and NAT on the links {0}. Other nodes relay their gossip and probes.</source>
             <translation>请检查链路 {0} 上的防火墙、路由和 NAT。其他节点会转发它们的 gossip 和探测。</translation>
         </message>
@@ -152,10 +148,6 @@
             <translation>请检查 {0} 是否正在升级，并完成升级。</translation>
         </message>
         <message>
-            <source>Check whether the hosts of {0} are up. If they are, check routing and firewalls between them and the rest of the cluster.</source>
-            <translation>请检查 {0} 的主机是否在运行。如果在运行，请检查它们与集群其余部分之间的路由和防火墙。</translation>
-        </message>
-        <message>
             <source>Check whether this cluster should include {0}. If not, set a separate label or gossip key for each cluster.</source>
             <translation>请检查此集群是否应包含 {0}。如果不应包含，请为每个集群设置不同的集群标签（label）或 gossip 密钥。</translation>
         </message>
@@ -174,10 +166,6 @@
         <message>
             <source>Check whether {0} is running at both addresses, and if so, rename one process. Otherwise, the node has moved and some peers still list its old address.</source>
             <translation>请检查 {0} 是否同时在两个地址上运行；如果是，请重命名其中一个进程。否则说明节点已迁移，而部分节点仍记录着旧地址。</translation>
-        </message>
-        <message>
-            <source>Check which application data makes the state so large, and reduce that data.</source>
-            <translation>请检查是哪些应用数据导致状态过大，并减少这些数据。</translation>
         </message>
         <message>
             <source>Observed earlier in the run: {0}</source>
@@ -218,10 +206,6 @@
         <message>
             <source>Set the same organizations on replicas that should work together, and run Grafana and Prometheus Alertmanagers in separate clusters. Until then, each group sends its own copy of every notification.</source>
             <translation>请为需要协同工作的副本设置相同的组织，并将 Grafana 和 Prometheus 的 Alertmanager 放在不同集群中。在此之前，每个分组都会各自发送一份通知。</translation>
-        </message>
-        <message>
-            <source>The state of the node at {0} exceeds the memberlist limit of 20 MiB, so no node can join through it.</source>
-            <translation>{0} 上节点的状态超过了 memberlist 的 20 MiB 上限，因此任何节点都无法通过它加入。</translation>
         </message>
         <message>
             <source>Then join the nodes again, unless the application rejoins periodically.</source>
@@ -948,10 +932,6 @@
             <translation>{1}中已轮询 {0} 个，目前未发现问题</translation>
         </message>
         <message>
-            <source>Cannot poll {0}</source>
-            <translation>无法轮询 {0}</translation>
-        </message>
-        <message>
             <source>[Acknowledged] {0}</source>
             <translation>[已知] {0}</translation>
         </message>
@@ -964,14 +944,6 @@
         <message>
             <source>Swapped advertise addresses: {0} and {1}</source>
             <translation>通告地址互换：{0} 与 {1}</translation>
-        </message>
-        <message>
-            <source>Restart {0}. If it is permanently gone, no action is needed because the cluster reaps it automatically.</source>
-            <translation>请重启 {0}。如果它已永久下线，则无需处理，集群会自动将其清除。</translation>
-        </message>
-        <message>
-            <source>Restart {0}. If it is permanently gone, run: {1}</source>
-            <translation>请重启 {0}。如果它已永久下线，请运行：{1}</translation>
         </message>
         <message>
             <source>Stale entry of an earlier Swimscope node: {0}</source>
@@ -1136,10 +1108,6 @@
             <translation>成员表不完整：{0} 未列出 {1}</translation>
         </message>
         <message>
-            <source>Rejoin {0} to the cluster, and check whether its push/pull syncs are failing. Other nodes report the missing nodes as alive.</source>
-            <translation>请让 {0} 重新加入集群，并检查其推拉同步是否失败。其他节点报告这些缺失的节点为存活。</translation>
-        </message>
-        <message>
             <source>TCP unresponsive: {0} is probably out of file descriptors</source>
             <translation>TCP 无响应：{0} 的文件描述符可能已耗尽</translation>
         </message>
@@ -1162,10 +1130,6 @@
         <message>
             <source>TCP connections are accepted, but no data is received</source>
             <translation>TCP 连接已被接受，但未收到任何数据</translation>
-        </message>
-        <message>
-            <source>Check whether the process on {0} is stopped, swapped out or blocked, or whether a proxy is accepting connections on its behalf. Do not remove the node: it may still be running.</source>
-            <translation>请检查 {0} 的进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
         </message>
         <message>
             <source>Gossip stalled: {0} (push/pull does not complete)</source>
@@ -4080,16 +4044,8 @@
             <translation>该节点的日志</translation>
         </message>
         <message>
-            <source>host down or unreachable</source>
-            <translation>主机宕机或不可达</translation>
-        </message>
-        <message>
             <source>Node down: {0} ({1})</source>
             <translation>节点宕机：{0}（{1}）</translation>
-        </message>
-        <message>
-            <source>Restart {0} unless it is already starting. Do not remove it yet, because some nodes may still list it as alive or suspect.</source>
-            <translation>如果 {0} 尚未开始启动，请将其重启。可能仍有节点将其列为存活或可疑，暂时不要移除。</translation>
         </message>
         <message>
             <source>A connection to the node, and the reports of its peers</source>
@@ -4668,10 +4624,6 @@
         <message>
             <source>Node missing from member lists: {0}</source>
             <translation>成员表中缺少节点：{0}</translation>
-        </message>
-        <message>
-            <source>Check for failing push/pull syncs, or an allowlist that rejects the address of {0}.</source>
-            <translation>请检查推拉同步是否失败，或允许列表是否拒绝了 {0} 的地址。</translation>
         </message>
         <message>
             <source>Missing responses from {0}</source>
@@ -5548,10 +5500,6 @@
             <translation>Serf 将 {0} 列为 failed，其他节点已不再探测它</translation>
         </message>
         <message>
-            <source>More than a third of the nodes are down: {0} of {1}</source>
-            <translation>超过三分之一的节点宕机：{1} 个中有 {0} 个</translation>
-        </message>
-        <message>
             <source>{0} (all of {1})</source>
             <translation>{0}（{1} 的全部节点）</translation>
         </message>
@@ -5942,10 +5890,6 @@
             <translation>哈希环中没有 ingester</translation>
         </message>
         <message>
-            <source>Writes fail, unless the ingester ring is stored in Consul or etcd</source>
-            <translation>除非 ingester 哈希环存储在 Consul 或 etcd 中，否则写入会失败</translation>
-        </message>
-        <message>
             <source>Check that the ingesters are running, and that all components have the same join addresses (memberlist.join_members) and cluster label.</source>
             <translation>请检查 ingester 是否在运行，以及所有组件的加入地址（memberlist.join_members）和集群标签（label）是否相同。</translation>
         </message>
@@ -5972,10 +5916,6 @@
         <message>
             <source>Set a separate memberlist.cluster_label for each product, and restart all nodes.</source>
             <translation>请为每个产品设置不同的 memberlist.cluster_label，并重启所有节点。</translation>
-        </message>
-        <message>
-            <source>Restart {0}. If the exit was planned, make the program call Leave before Shutdown, because peers treat any other exit as a failure.</source>
-            <translation>请重启 {0}。如果是计划内退出，请让程序在 Shutdown 之前调用 Leave，否则对等节点会将退出视为故障。</translation>
         </message>
         <message>
             <source>Gossip stalled: {0} (learns updates only by push/pull)</source>
@@ -6326,10 +6266,6 @@
         <message>
             <source>Ack sent</source>
             <translation>已发送应答</translation>
-        </message>
-        <message>
-            <source>The fault is outside the ingester ring, which receives the writes</source>
-            <translation>该故障不在接收写入的 ingester 哈希环中</translation>
         </message>
         <message>
             <source>{0} unhealthy ring instances: {1}</source>
@@ -6792,10 +6728,6 @@
             <translation>{0}，已抽样 {1}</translation>
         </message>
         <message>
-            <source>Restart {0} with its data directory. Do not remove it unless the servers have a leader.</source>
-            <translation>请使用原数据目录重启 {0}。除非服务器已有 leader，否则不要移除该节点。</translation>
-        </message>
-        <message>
             <source>Set bootstrap_expect instead of bootstrap mode on {0}. Separate Raft clusters do not merge, so compare the output of this command on each server: {1}</source>
             <translation>请在 {0} 上设置 bootstrap_expect，不要使用 bootstrap 模式。独立的 Raft 集群不会合并，因此请在每台服务器上比较此命令的输出：{1}</translation>
         </message>
@@ -6947,10 +6879,6 @@
             <source>Notification log lags on {0}</source>
             <translation>{0} 上的通知日志滞后</translation>
         </message>
-        <message>
-            <source>With the default peer timeout of 15 s, this causes duplicate notifications</source>
-            <translation>在默认的 15 秒 peer timeout 下，这会导致重复通知</translation>
-        </message>
         <message numerus="yes">
             <source>{0} had not received {1} updates, one of them at least {2} after its notification</source>
             <translation>
@@ -6966,10 +6894,6 @@
             <translation>{0} 未在为分区 {1} 提供服务（{2}）</translation>
         </message>
         <message>
-            <source>{0} of {1} active partitions readable</source>
-            <translation>{1} 个活动分区中有 {0} 个可读</translation>
-        </message>
-        <message>
             <source>Partition</source>
             <translation>分区</translation>
         </message>
@@ -6980,10 +6904,6 @@
         <message>
             <source>Unhealthy owners</source>
             <translation>不健康的所有者</translation>
-        </message>
-        <message>
-            <source>Writes fail: the partition ring has no active partition</source>
-            <translation>写入失败：分区环中没有活动的分区</translation>
         </message>
         <message>
             <source>{0} has {1} pending and {2} inactive partitions</source>
@@ -7002,22 +6922,8 @@
             <translation>分区 {0} 的所有者：{1}</translation>
         </message>
         <message>
-            <source>Writes still go to these partitions in Kafka</source>
-            <translation>写入仍会进入 Kafka 中的这些分区</translation>
-        </message>
-        <message>
             <source>Restart an owner of each partition. Forgetting an instance does not help, because the partition stays active.</source>
             <translation>请为每个分区重启一个所有者。遗忘实例没有帮助，因为分区仍处于活动状态。</translation>
-        </message>
-        <message numerus="yes">
-            <source>Reads fail: partitions {0} have no healthy owner</source>
-            <translation>
-                <numerusform>读取失败：分区 {0} 没有健康的所有者</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>{0} owns partition {1}. Reads need one healthy owner of each partition.</source>
-            <translation>{0} 是分区 {1} 的所有者。读取要求每个分区都有一个健康的所有者。</translation>
         </message>
         <message>
             <source>The instance owns no partition</source>
@@ -8130,14 +8036,6 @@
             <translation>{0} 中该条目的时间为 {1}</translation>
         </message>
         <message>
-            <source>The newest timestamp wins, so neither a restart nor Forget replaces the entry. Until that date, it stays {0} at {1}, whether or not the process runs.</source>
-            <translation>合并时以最新的时间戳为准，因此重启和 Forget 都无法替换该条目。在该时间之前，无论进程是否运行，其状态都保持为 {0}，地址保持为 {1}。</translation>
-        </message>
-        <message>
-            <source>Check the process and the host of {0}. Neither a restart nor Forget replaces its ring entry; see the finding clock-skew.</source>
-            <translation>请检查 {0} 的进程和主机。重启和 Forget 都无法替换其哈希环条目；请参见诊断 clock-skew。</translation>
-        </message>
-        <message>
             <source>Run the same command for longer. A fault that recurs then becomes a warning.</source>
             <translation>请延长同一命令的运行时间。反复出现的故障届时会成为警告。</translation>
         </message>
@@ -8284,10 +8182,6 @@
         <message>
             <source>ring entries</source>
             <translation>哈希环条目</translation>
-        </message>
-        <message>
-            <source>Check the clocks of this host and of the nodes. If they are right, wait until that date, move the ring to a new key prefix, or stop all gossip members at the same time.</source>
-            <translation>请检查本机和各节点的时钟。如果时钟正确，请等到该时间、将哈希环迁移到新的键前缀，或同时停止所有 gossip 成员。</translation>
         </message>
         <message>
             <source>partition {0} in {1}</source>
@@ -8790,10 +8684,6 @@
             <translation>这些设置符合多个产品，因此无法确定 gossip 端口。</translation>
         </message>
         <message>
-            <source>Nomad clients do not gossip. Use the configuration of a server.</source>
-            <translation>Nomad 客户端不参与 gossip。请使用服务器的配置。</translation>
-        </message>
-        <message>
             <source>Skipped the WAN addresses, which belong to a separate gossip pool.</source>
             <translation>已跳过 WAN 地址，它们属于另一个 gossip 池。</translation>
         </message>
@@ -8908,10 +8798,6 @@
         <message>
             <source>{0}, reported {1} times</source>
             <translation>{0}，共报告 {1} 次</translation>
-        </message>
-        <message>
-            <source>Restart {0} with its data directory.</source>
-            <translation>请使用原数据目录重启 {0}。</translation>
         </message>
         <message>
             <source>{0} failed and is now listed as left</source>
@@ -9138,10 +9024,6 @@
             <translation>Agent 未加入目标集群：{0}</translation>
         </message>
         <message>
-            <source>Check the log of {0} for the reason why its join fails. Its join addresses respond to Swimscope.</source>
-            <translation>请在 {0} 的日志中查找加入失败的原因。它的加入地址能够响应 Swimscope。</translation>
-        </message>
-        <message>
             <source>Agent: {0} advertises {1}, but its peers list it at {2}</source>
             <translation>Agent：{0} 通告的地址是 {1}，但其他节点记录的是 {2}</translation>
         </message>
@@ -9204,20 +9086,6 @@
         <message>
             <source>The replication factor is {0}, according to {1} in the agent configuration</source>
             <translation>根据 agent 配置中的 {1}，副本因子为 {0}</translation>
-        </message>
-        <message>
-            <source>Writes do not survive an unhealthy ingester</source>
-            <translation>写入无法容忍任何不健康的 ingester</translation>
-        </message>
-        <message numerus="yes">
-            <source>Writes survive {0} unhealthy ingesters or zones</source>
-            <translation>
-                <numerusform>写入可以容忍 {0} 个不健康的 ingester 或可用区</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Invalid agent configuration: expected the settings of one Consul, Nomad, Serf, Loki, Mimir or Tempo agent</source>
-            <translation>Agent 配置无效：应为一个 Consul、Nomad、Serf、Loki、Mimir 或 Tempo agent 的设置</translation>
         </message>
         <message>
             <source>Skipped a value of {0} that has a template or an unexpanded variable.</source>
@@ -9448,10 +9316,6 @@
             <translation>请检查 {0} 的日志中有无相同的错误，以及最近是否有过部署。</translation>
         </message>
         <message>
-            <source>Check {0} for a common cause, such as a host, a network or a deployment, before you restart the nodes.</source>
-            <translation>重启节点之前，请检查 {0} 有无共同原因，例如主机、网络或部署。</translation>
-        </message>
-        <message>
             <source>Check {0} for a common cause, such as a host, storage or a proxy. Do not remove the nodes, because they may still be running.</source>
             <translation>请检查 {0} 有无共同原因，例如主机、存储或代理。这些节点可能仍在运行，请勿移除。</translation>
         </message>
@@ -9560,10 +9424,6 @@
             <translation>同样反驳了怀疑：{0}</translation>
         </message>
         <message>
-            <source>Also alive again: {0}</source>
-            <translation>同样已恢复存活：{0}</translation>
-        </message>
-        <message>
             <source>Also restarted: {0}</source>
             <translation>同样已重启：{0}</translation>
         </message>
@@ -9662,10 +9522,6 @@
             <translation>Loki、Mimir 或 Tempo</translation>
         </message>
         <message>
-            <source>gossip port unreachable</source>
-            <translation>gossip 端口不可达</translation>
-        </message>
-        <message>
             <source>Check that {0} accepts inbound TCP and UDP on its gossip port {1}, and that its process keeps running. The node rejoined while that port did not answer.</source>
             <translation>请检查 {0} 的 gossip 端口 {1} 是否允许入站 TCP 和 UDP，以及其进程是否持续运行。该节点在此端口无响应期间重新加入过。</translation>
         </message>
@@ -9736,10 +9592,6 @@
         <message>
             <source>Listed as a Raft peer by at least one server</source>
             <translation>至少一台服务器将其列为 Raft 对等节点</translation>
-        </message>
-        <message>
-            <source>Check that the host of {0} is up, and that no firewall blocks inbound TCP and UDP on its gossip port {1}.</source>
-            <translation>请检查 {0} 的主机是否在运行，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
         </message>
         <message>
             <source>The entered address {0} responds again.</source>
@@ -10040,10 +9892,6 @@
             <translation>{0} 的 incarnation 为 {1}，中位数为 {2}：该节点曾在未知时间反驳怀疑、重启或更改标签</translation>
         </message>
         <message>
-            <source>Earlier suspicions or tag changes: {0}</source>
-            <translation>此前的怀疑或标签更改：{0}</translation>
-        </message>
-        <message>
             <source>Serf statuses: only sampled, so a node stuck in leaving can be missed</source>
             <translation>Serf 状态：仅作抽查，因此可能遗漏卡在“正在离开”状态的节点</translation>
         </message>
@@ -10134,10 +9982,6 @@
         <message>
             <source>marked as left after it failed</source>
             <translation>在故障后被标记为已离开</translation>
-        </message>
-        <message>
-            <source>First rule out a partition, because those servers may still have a leader.</source>
-            <translation>请先排除网络分区，因为这些服务器可能仍有 leader。</translation>
         </message>
         <message>
             <source>filter: {0}</source>
@@ -10276,10 +10120,6 @@
             <translation>上次观察时仍存活。成员表已无法显示其后是主动离开还是发生故障。</translation>
         </message>
         <message>
-            <source>Check whether {0} should be running.</source>
-            <translation>检查 {0} 是否应当运行。</translation>
-        </message>
-        <message>
             <source>gone while not observed</source>
             <translation>在未观察期间消失</translation>
         </message>
@@ -10330,6 +10170,336 @@
         <message>
             <source>user message rejected: only a member can send one that is relayed</source>
             <translation>已拒绝用户消息：只有成员才能发送会被转发的消息</translation>
+        </message>
+        <message>
+            <source>{0} stopped responding at least {1} times</source>
+            <translation>{0} 至少 {1} 次停止响应</translation>
+        </message>
+        <message>
+            <source>{0} nodes down or unreachable from here: {1}</source>
+            <translation>{0} 个节点宕机或从本机不可达：{1}</translation>
+        </message>
+        <message>
+            <source>More than a third of the nodes are down or unreachable: {0} of {1}</source>
+            <translation>超过三分之一的节点宕机或不可达：{1} 个中有 {0} 个</translation>
+        </message>
+        <message>
+            <source>Check the log of {0} for the reason why its join fails. Of its join addresses, Swimscope reaches a peer at {1}.</source>
+            <translation>请在 {0} 的日志中查找加入失败的原因。在它的加入地址中，Swimscope 能通过 {1} 连接到其他节点。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, and its log for the reason why its join fails.</source>
+            <translation>请检查 {0} 的加入地址，并在其日志中查找加入失败的原因。</translation>
+        </message>
+        <message>
+            <source>Check the command line of {0}, because its configuration has no join address. If neither has one, add {1}.</source>
+            <translation>请检查 {0} 的命令行，因为其配置中没有加入地址。如果两处都没有，请添加 {1}。</translation>
+        </message>
+        <message>
+            <source>Check the join addresses of {0}, because Swimscope reaches no peer at {1}. A node responds at {2}.</source>
+            <translation>请检查 {0} 的加入地址，因为 Swimscope 无法通过 {1} 连接到其他节点。{2} 上有节点响应。</translation>
+        </message>
+        <message>
+            <source>{0} MiB</source>
+            <translation>{0} MiB</translation>
+        </message>
+        <message>
+            <source>Check which data the application adds to a push/pull, and reduce that data.</source>
+            <translation>请检查应用向推拉同步中加入了哪些数据，并减少这些数据。</translation>
+        </message>
+        <message>
+            <source>Push/pull above the 20 MiB limit: mostly the member list</source>
+            <translation>推拉同步超过 20 MiB 上限：主要是成员表</translation>
+        </message>
+        <message>
+            <source>Push/pull above the 20 MiB limit: mostly application data</source>
+            <translation>推拉同步超过 20 MiB 上限：主要是应用数据</translation>
+        </message>
+        <message>
+            <source>Push/pull near the 20 MiB limit: mostly the member list</source>
+            <translation>推拉同步接近 20 MiB 上限：主要是成员表</translation>
+        </message>
+        <message>
+            <source>Push/pull near the 20 MiB limit: mostly application data</source>
+            <translation>推拉同步接近 20 MiB 上限：主要是应用数据</translation>
+        </message>
+        <message>
+            <source>The encrypted push/pull has {0}. Above 20 MiB, joins and push/pull syncs fail.</source>
+            <translation>加密的推拉同步为 {0}。超过 20 MiB 时，加入和推拉同步都会失败。</translation>
+        </message>
+        <message>
+            <source>Member list before compression: about {0} (entries: {1}, dead or left: {2})</source>
+            <translation>压缩前的成员表：约 {0}（条目：{1}，失效或已离开：{2}）</translation>
+        </message>
+        <message>
+            <source>Application data before compression: {0}</source>
+            <translation>压缩前的应用数据：{0}</translation>
+        </message>
+        <message>
+            <source>Check the program&apos;s memberlist version, and upgrade it if it is older than 0.3.1. Older versions never reap a node that has left.</source>
+            <translation>请检查程序的 memberlist 版本，若低于 0.3.1 请升级。更早的版本从不清除已离开的节点。</translation>
+        </message>
+        <message>
+            <source>Check the size of the nodes&apos; metadata, and reduce it or split the cluster.</source>
+            <translation>请检查节点元数据的大小，并缩减元数据或拆分集群。</translation>
+        </message>
+        <message>
+            <source>Application data above the 20 MiB limit of newer memberlist versions</source>
+            <translation>应用数据超过较新 memberlist 版本的 20 MiB 上限</translation>
+        </message>
+        <message>
+            <source>Application data near the 20 MiB limit of newer memberlist versions</source>
+            <translation>应用数据接近较新 memberlist 版本的 20 MiB 上限</translation>
+        </message>
+        <message>
+            <source>Since version 0.6.0, memberlist rejects a push/pull with more than 20 MiB of application data. Gossip does not show the version.</source>
+            <translation>自 0.6.0 版起，memberlist 会拒绝应用数据超过 20 MiB 的推拉同步。gossip 不显示版本。</translation>
+        </message>
+        <message>
+            <source>Measured on {0}</source>
+            <translation>测量自 {0}</translation>
+        </message>
+        <message>
+            <source>Check the node&apos;s join addresses and its log. Swimscope has found no second node at the other addresses either.</source>
+            <translation>请检查该节点的加入地址及其日志。Swimscope 在其他地址上也没有找到第二个节点。</translation>
+        </message>
+        <message>
+            <source>The encrypted push/pull of the node at {0} exceeds the memberlist limit of 20 MiB, so joins through that node fail.</source>
+            <translation>{0} 上节点的加密推拉同步超过了 memberlist 的 20 MiB 上限，因此无法通过该节点加入。</translation>
+        </message>
+        <message>
+            <source>The push/pull of the node at {0} is too large to be read. Since version 0.6.0, memberlist rejects more than 20 MiB of application data.</source>
+            <translation>{0} 上节点的推拉同步过大，无法读取。自 0.6.0 版起，memberlist 会拒绝超过 20 MiB 的应用数据。</translation>
+        </message>
+        <message>
+            <source>Check the number of nodes in the member list, including those that have left, and the size of the application&apos;s data.</source>
+            <translation>请检查成员表中的节点数（包括已离开的节点）以及应用数据的大小。</translation>
+        </message>
+        <message>
+            <source>Cannot resolve {0}</source>
+            <translation>无法解析 {0}</translation>
+        </message>
+        <message>
+            <source>The agent&apos;s join address {0}: {1}</source>
+            <translation>agent 的加入地址 {0}：{1}</translation>
+        </message>
+        <message>
+            <source>{0} server unreachable from here: {1} (marked dead)</source>
+            <translation>{0} 服务器从本机不可达：{1}（已被标记为失效）</translation>
+        </message>
+        <message>
+            <source>Node unreachable from here: {0} (marked dead)</source>
+            <translation>节点从本机不可达：{0}（已被标记为失效）</translation>
+        </message>
+        <message>
+            <source>Check from another host whether {0} is running, because a partition looks the same from here. If it is, check the routes to it, and that no firewall blocks inbound TCP and UDP on its gossip port {1}.</source>
+            <translation>请从另一台主机检查 {0} 是否在运行，因为从本机看，网络分区的表现与此相同。如果在运行，请检查通往它的路由，以及是否有防火墙拦截其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory, and check its log and the system log for why it exited.</source>
+            <translation>请使用原数据目录重启 {0}，并查看其日志和系统日志以了解退出原因。</translation>
+        </message>
+        <message>
+            <source>Restart {0} unless it is already starting, and check its log and the system log for why it exited. Do not remove it yet, because some nodes may still list it as alive or suspect.</source>
+            <translation>如果 {0} 尚未开始启动，请将其重启，并查看其日志和系统日志以了解退出原因。可能仍有节点将其列为存活或可疑，暂时不要移除。</translation>
+        </message>
+        <message>
+            <source>Restart {0}, and check its log and the system log for why it exited.</source>
+            <translation>请重启 {0}，并查看其日志和系统日志以了解退出原因。</translation>
+        </message>
+        <message>
+            <source>Restart {0} with its data directory, and check its log and the system log for why it exited. Do not remove it unless the servers have a leader.</source>
+            <translation>请使用原数据目录重启 {0}，并查看其日志和系统日志以了解退出原因。除非服务器已有 leader，否则不要移除该节点。</translation>
+        </message>
+        <message>
+            <source>Restart {0}, and check its log and the system log for why it exited. If the exit was planned, make the program call Leave before Shutdown, because peers treat any other exit as a failure.</source>
+            <translation>请重启 {0}，并查看其日志和系统日志以了解退出原因。如果是计划内退出，请让程序在 Shutdown 之前调用 Leave，否则对等节点会将退出视为故障。</translation>
+        </message>
+        <message>
+            <source>Restart {0}, and check its log and the system log for why it exited. If it is permanently gone, no action is needed because the cluster reaps it automatically.</source>
+            <translation>请重启 {0}，并查看其日志和系统日志以了解退出原因。如果它已永久下线，则无需处理，集群会自动将其清除。</translation>
+        </message>
+        <message>
+            <source>Restart {0}, and check its log and the system log for why it exited. If it is permanently gone, run: {1}</source>
+            <translation>请重启 {0}，并查看其日志和系统日志以了解退出原因。如果它已永久下线，请运行：{1}</translation>
+        </message>
+        <message>
+            <source>Check {0} for a common cause, such as a partition, a host or a deployment, before you restart the nodes. If a process has exited, its log and the system log record why.</source>
+            <translation>重启节点之前，请检查 {0} 有无共同原因，例如网络分区、主机或部署。如果进程已退出，其日志和系统日志会记录原因。</translation>
+        </message>
+        <message>
+            <source>Check whether {0} should be running. The logs of the remaining nodes record whether a leave or a failure occurred.</source>
+            <translation>检查 {0} 是否应当运行。其余节点的日志记录了发生的是离开还是故障。</translation>
+        </message>
+        <message>
+            <source>Check with ps and in the logs of {0} whether its process is stopped, swapped out or blocked, or whether a proxy is accepting connections on its behalf. Do not remove the node: it may still be running.</source>
+            <translation>请用 ps 和 {0} 的日志检查其进程是否已暂停、被换出或阻塞，或者是否由代理接受了它的连接。不要移除该节点：它可能仍在运行。</translation>
+        </message>
+        <message>
+            <source>Check the logs of {0} and its peers for failing push/pull syncs, or for an allowlist that rejects its address.</source>
+            <translation>请查看 {0} 及其对等节点的日志，确认推拉同步是否失败，或允许列表是否拒绝了它的地址。</translation>
+        </message>
+        <message>
+            <source>Rejoin {0} to the cluster, and check its log for failing push/pull syncs. Other nodes report the missing nodes as alive.</source>
+            <translation>请让 {0} 重新加入集群，并在其日志中检查推拉同步是否失败。其他节点报告这些缺失的节点为存活。</translation>
+        </message>
+        <message>
+            <source>Check from another host whether {0} are running, because a partition looks the same from here. If they are, check routing and firewalls between them and the rest of the cluster.</source>
+            <translation>请从另一台主机检查 {0} 是否在运行，因为从本机看，网络分区的表现与此相同。如果在运行，请检查它们与集群其余部分之间的路由和防火墙。</translation>
+        </message>
+        <message>
+            <source>Check that a node runs at {0} and listens on that address and port (defaults: {1}). No member list has a node there.</source>
+            <translation>请检查 {0} 上是否有节点运行，并在该地址和端口上监听（默认端口：{1}）。所有成员表中都没有位于该处的节点。</translation>
+        </message>
+        <message>
+            <source>unreachable from here, marked dead by {0} of {1} nodes</source>
+            <translation>从本机不可达，被 {1} 个节点中的 {0} 个标记为失效</translation>
+        </message>
+        <message>
+            <source>listed as alive again</source>
+            <translation>再次被列为存活</translation>
+        </message>
+        <message>
+            <source>reachable again</source>
+            <translation>恢复可达</translation>
+        </message>
+        <message>
+            <source>Also listed as alive again: {0}</source>
+            <translation>同样再次被列为存活：{0}</translation>
+        </message>
+        <message>
+            <source>{0} lacked the log entries of {1} notifications, each of which was followed by another one within 20 s</source>
+            <translation>{0} 缺少 {1} 条通知的日志条目，且每条通知之后 20 秒内又有一条通知</translation>
+        </message>
+        <message>
+            <source>A replica repeats each notification whose log entry it has not received in time</source>
+            <translation>副本未及时收到某条通知的日志条目时，会重复发送该通知</translation>
+        </message>
+        <message>
+            <source>Since October 2026, dskit replaces an entry that is over 10 minutes ahead with the next valid update. Older versions keep the entry until its date, even after a restart or Forget.</source>
+            <translation>自 2026 年 10 月起，dskit 会用下一次有效更新替换超前 10 分钟以上的条目。更早的版本会将条目保留到该日期，即使重启或 Forget 也是如此。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of {0} and of this host. If they are right and the entry stays, upgrade the product, move the ring to a new key prefix, or wait until that date.</source>
+            <translation>请检查 {0} 和本机的时钟。如果时钟正确而条目仍在，请升级产品、将哈希环迁移到新的键前缀，或等到该日期。</translation>
+        </message>
+        <message>
+            <source>Check the clocks of this host and of the nodes. If they are right and the entries stay, upgrade the product, move the ring to a new key prefix, or wait until that date.</source>
+            <translation>请检查本机和各节点的时钟。如果时钟正确而条目仍在，请升级产品、将哈希环迁移到新的键前缀，或等到该日期。</translation>
+        </message>
+        <message>
+            <source>{0} of {1} active partitions with a live owner</source>
+            <translation>{1} 个活动分区中有 {0} 个有存活的所有者</translation>
+        </message>
+        <message>
+            <source>{0}, {1} read-only</source>
+            <translation>{0}，{1} 个只读</translation>
+        </message>
+        <message>
+            <source>{0}, {1} in an unknown state</source>
+            <translation>{0}，{1} 个状态未知</translation>
+        </message>
+        <message>
+            <source>No active partition in the partition ring</source>
+            <translation>分区环中没有活动的分区</translation>
+        </message>
+        <message>
+            <source>The ring {0} has no instance</source>
+            <translation>哈希环 {0} 中没有实例</translation>
+        </message>
+        <message>
+            <source>Gossip has distributors, but no ingester ring. That ring may be stored in Consul or etcd.</source>
+            <translation>gossip 中有 distributor，但没有 ingester 哈希环。该哈希环可能存储在 Consul 或 etcd 中。</translation>
+        </message>
+        <message>
+            <source>No live, writable ingester in the ring</source>
+            <translation>哈希环中没有存活且可写的 ingester</translation>
+        </message>
+        <message>
+            <source>Check why {0} became read-only. After a canceled scale-down, make them writable again.</source>
+            <translation>请检查 {0} 为何变为只读。如果缩容已取消，请将其恢复为可写。</translation>
+        </message>
+        <message numerus="yes">
+            <source>Active partitions without a live owner: {0}</source>
+            <translation>
+                <numerusform>没有存活所有者的活动分区：{0}</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Check the process and the host of {0}, and restart it. Its ring entry is dated in the future, which the finding clock-skew explains.</source>
+            <translation>请检查 {0} 的进程和主机，并将其重启。其哈希环条目的日期在未来，诊断 clock-skew 对此有说明。</translation>
+        </message>
+        <message>
+            <source>{0} owns partition {1}</source>
+            <translation>{0} 是分区 {1} 的所有者</translation>
+        </message>
+        <message>
+            <source>Check from another host whether {0} have a leader, to rule out a partition.</source>
+            <translation>请从另一台主机检查 {0} 是否有 leader，以排除网络分区。</translation>
+        </message>
+        <message>
+            <source>Check {0} from another host, to rule out a partition.</source>
+            <translation>请从另一台主机检查 {0}，以排除网络分区。</translation>
+        </message>
+        <message>
+            <source>Restart only a stopped server, with its address and data directory, and follow {0}&apos;s outage recovery with peers.json only if servers are lost permanently.</source>
+            <translation>只重启已停止的服务器，并使用原来的地址和数据目录；只有服务器永久丢失时，才按照 {0} 的故障恢复流程使用 peers.json。</translation>
+        </message>
+        <message>
+            <source>Check that {0} and the leader {1} can reach each other&apos;s RPC port, and check the log of {0} for Raft, TLS and disk errors.</source>
+            <translation>请检查 {0} 与 leader {1} 能否互相访问 RPC 端口，并检查 {0} 日志中的 Raft、TLS 和磁盘错误。</translation>
+        </message>
+        <message>
+            <source>{0} cannot lose another server: {1} of {2} Raft peers remain</source>
+            <translation>{0} 不能再失去服务器：{2} 个 Raft 对等节点中还剩 {1} 个</translation>
+        </message>
+        <message>
+            <source>Do not stop another server, because {0} would lose its quorum.</source>
+            <translation>请勿再停止其他服务器，否则 {0} 将失去法定人数。</translation>
+        </message>
+        <message>
+            <source>{0} server out of Raft in {1}: {2}</source>
+            <translation>{1} 中的 {0} 服务器已脱离 Raft：{2}</translation>
+        </message>
+        <message>
+            <source>Raft: the HTTP API reports no leader on {0}</source>
+            <translation>Raft：{0} 的 HTTP API 报告没有 leader</translation>
+        </message>
+        <message>
+            <source>since {0} (at least {1})</source>
+            <translation>自 {0} 起（至少 {1}）</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
+        </message>
+        <message>
+            <source>Cannot open {0}: its write-ahead log needs a writable folder. Copy the file and its -wal file to such a folder.</source>
+            <translation>无法打开 {0}：其预写日志需要可写的文件夹。请将该文件及其 -wal 文件复制到可写的文件夹。</translation>
+        </message>
+        <message>
+            <source>the file is a Serf snapshot. Enter an address from one of its &quot;alive&quot; lines instead.</source>
+            <translation>该文件是 Serf 快照。请改为输入其中某个“alive”行里的地址。</translation>
+        </message>
+        <message>
+            <source>{0}. Correct the file, or enter the gossip address of a node instead.</source>
+            <translation>{0}。请更正该文件，或改为输入某个节点的 gossip 地址。</translation>
+        </message>
+        <message>
+            <source>Invalid agent configuration: the file is a Compose file. Use the agent&apos;s own file, or enter the gossip address of a container instead, such as HOST:8301 for Consul.</source>
+            <translation>Agent 配置无效：该文件是 Compose 文件。请使用 agent 自己的配置文件，或改为输入某个容器的 gossip 地址，例如 Consul 的 HOST:8301。</translation>
+        </message>
+        <message>
+            <source>Invalid agent configuration: Alertmanager&apos;s file has no gossip settings. Enter the cluster address of a replica instead, by default HOST:9094.</source>
+            <translation>Agent 配置无效：Alertmanager 的配置文件不含 gossip 设置，不能用作 agent 配置。请改为输入某个副本的集群地址，默认为 HOST:9094。</translation>
+        </message>
+        <message>
+            <source>Invalid agent configuration: expected the settings of one Consul, Nomad, Serf, Loki, Mimir or Tempo agent. Enter the gossip address of a node instead, as HOST:PORT.</source>
+            <translation>Agent 配置无效：应为一个 Consul、Nomad、Serf、Loki、Mimir 或 Tempo agent 的设置。请改为输入某个节点的 gossip 地址，格式为 HOST:PORT。</translation>
+        </message>
+        <message>
+            <source>Nomad clients do not gossip. To check a client, run &quot;nomad node status&quot;. To check the servers, use the configuration or the address of one.</source>
+            <translation>Nomad 客户端不参与 gossip。要检查客户端，请运行“nomad node status”。要检查服务器，请使用某个服务器的配置或地址。</translation>
         </message>
     </context>
     <context>
@@ -11053,6 +11223,10 @@
         <message>
             <source>left (failed)</source>
             <translation>已离开（故障）</translation>
+        </message>
+        <message>
+            <source>unreachable</source>
+            <translation>不可达</translation>
         </message>
     </context>
     <context>
@@ -13407,6 +13581,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>The node failed and was then marked as left, usually by force-leave or autopilot.</source>
             <translation>该节点发生故障，随后被标记为已离开，通常由 force-leave 或 autopilot 执行。</translation>
         </message>
+        <message>
+            <source>Unreachable from here.</source>
+            <translation>从本机不可达。</translation>
+        </message>
+        <message>
+            <source>Marked dead since %1, by %2 of %3 nodes. The node may still be running, for example behind a partition.</source>
+            <translation>自 %1 起被 %3 个节点中的 %2 个标记为失效。该节点可能仍在运行，例如位于网络分区的另一侧。</translation>
+        </message>
     </context>
     <context>
         <name>RoundTripSection</name>
@@ -14948,6 +15130,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Waiting for a response</source>
             <translation>正在等待响应</translation>
+        </message>
+        <message>
+            <source>Observe saved cluster</source>
+            <translation>观察已保存的集群</translation>
+        </message>
+        <message>
+            <source>The saved history of a cluster lists this address. That cluster was last observed at %1, with the nodes %2.</source>
+            <translation>某个集群的已保存历史中包含此地址。上次观察该集群的时间是 %1，节点有 %2。</translation>
         </message>
     </context>
     <context>
@@ -16980,6 +17170,10 @@ links down</source>
             <comment>marks the local node</comment>
             <translation>本地</translation>
         </message>
+        <message>
+            <source>unreachable</source>
+            <translation>不可达</translation>
+        </message>
     </context>
     <context>
         <name>OverviewView</name>
@@ -17466,6 +17660,13 @@ links down</source>
         <message>
             <source>the file is too large</source>
             <translation>文件过大</translation>
+        </message>
+    </context>
+    <context>
+        <name>LanePaint</name>
+        <message>
+            <source>marked dead</source>
+            <translation>被标记为失效</translation>
         </message>
     </context>
 </TS>
