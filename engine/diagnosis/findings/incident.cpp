@@ -74,7 +74,7 @@ std::vector<FindingGroup> joinRepetitions(std::vector<FindingGroup> groups) {
     return joined;
 }
 
-/// Joins the groups about one node in which one cause continues another.
+/// Joins the groups of one subject in which one cause continues another.
 std::vector<FindingGroup> joinContinuations(std::vector<FindingGroup> groups) {
     FindingGroup findings;
     std::map<const Finding*, std::size_t> groupOf;
@@ -82,7 +82,8 @@ std::vector<FindingGroup> joinContinuations(std::vector<FindingGroup> groups) {
         const auto isOnlyAboutNode = [&node = groups[i].front()->subject](const Finding* each) {
             return each->subject == node && each->nodes.size() == 1 && each->nodes[0] == node;
         };
-        if (!std::ranges::all_of(groups[i], isOnlyAboutNode)) {
+        if (!isSeparation(groups[i].front()->cause) &&
+            !std::ranges::all_of(groups[i], isOnlyAboutNode)) {
             continue;
         }
         for (const Finding* finding : groups[i]) {
@@ -91,9 +92,9 @@ std::vector<FindingGroup> joinContinuations(std::vector<FindingGroup> groups) {
         }
     }
     sortByStart(findings);
-    std::map<std::string_view, std::map<CauseCode, const Finding*>> latestByNode;
+    std::map<std::string_view, std::map<CauseCode, const Finding*>> latestBySubject;
     for (const Finding* finding : findings) {
-        std::map<CauseCode, const Finding*>& latest = latestByNode[finding->subject];
+        std::map<CauseCode, const Finding*>& latest = latestBySubject[finding->subject];
         for (const auto& [cause, earlier] : latest) {
             const std::size_t target = groupOf[earlier];
             const std::size_t source = groupOf[finding];

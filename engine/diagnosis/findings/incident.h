@@ -48,8 +48,8 @@ struct Incident {
 ///     lists, because the polling budget verifies a large group in parts.
 ///  5. A consequence, such as a lost server or too few nodes, belongs to the incident of the outage
 ///     within which it lies, give or take kGroupingWindow. It never leads or provides the ID.
-///  6. Groups about the same single node form one incident if one cause continues the other; see
-///     isContinuation().
+///  6. Groups about the same single node, and partitions with and without a bridge, form one
+///     incident if one cause continues the other; see isContinuation().
 ///
 /// A later finding therefore moves a resolved cause under another one only by rules 5 and 6.
 ///

@@ -113,9 +113,17 @@ bool isRefinement(const Finding& later, const Finding& earlier, bool isEarlierPr
            wasSilentThroughout(snapshot, earlier.nodes.front(), earlier, /*mayContinue=*/true);
 }
 
+bool isSeparation(CauseCode cause) {
+    return cause == CauseCode::Partition || cause == CauseCode::PartialPartition;
+}
+
 bool isContinuation(const Finding& earlier, const Finding& later) {
     const bool isAdjacent =
         later.since <= earlier.until.value_or(later.since) + kSporadicSampleTime;
+    // A bridge, such as the local node, connects the groups only while both list it.
+    if (isSeparation(earlier.cause) || isSeparation(later.cause)) {
+        return isSeparation(earlier.cause) && isSeparation(later.cause) && isAdjacent;
+    }
     const auto isMissingResponse = [](CauseCode cause) {
         return isSilence(cause) || isSymptom(cause);
     };

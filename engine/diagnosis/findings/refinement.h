@@ -24,8 +24,11 @@ bool canExplain(const Finding& other, const Finding& symptom);
 bool isRefinement(const Finding& later, const Finding& earlier, bool isEarlierPresent,
                   const NodeConditions& conditions);
 
-/// Returns true if two findings about the same single node describe one fault. They have different
-/// causes, and `later` does not begin first.
+/// Returns true for a partition, whether or not a node bridges it.
+bool isSeparation(CauseCode cause);
+
+/// Returns true if two findings describe one fault. They have different causes, and `later` does
+/// not begin first. Both are separations, or both are about the same single node.
 bool isContinuation(const Finding& earlier, const Finding& later);
 
 }  // namespace swimscope::diagnosis

@@ -8,6 +8,7 @@
 
 #include "engine/app_protocols/tags.h"
 #include "engine/diagnosis/findings/incident.h"
+#include "engine/diagnosis/findings/refinement.h"
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/status/formatting.h"
@@ -264,17 +265,20 @@ TEST_P(Account, LaterFaultsNeverChangeAResolvedFinding) {
     const auto compareWithHistory = [&history](const std::vector<Incident>& current) {
         for (const Incident& incident : current) {
             const CauseCode cause = incident.lead->cause;
-            // Only the causes of a single node can continue each other.
+            // Only partitions and the causes of a single node can continue each other.
             const bool isAboutOneNode = incident.lead->nodes.size() == 1;
             for (const Finding* finding : incident.findings) {
-                const bool mayContinue = isAboutOneNode && finding->nodes == incident.lead->nodes;
+                const bool mayContinue =
+                    (isAboutOneNode && finding->nodes == incident.lead->nodes) ||
+                    (isSeparation(cause) && isSeparation(finding->cause));
                 EXPECT_TRUE(finding->cause == cause || isSymptom(finding->cause) || mayContinue);
                 if (finding->until) {
                     const auto& [first, firstCause] =
                         history.try_emplace(finding->id, *finding, cause).first->second;
                     EXPECT_TRUE(first == *finding) << finding->text.english();
-                    EXPECT_TRUE(firstCause == cause || isSymptom(firstCause) || isAboutOneNode)
-                        << finding->text.english();
+                    const bool mayBeRefined =
+                        isSymptom(firstCause) || isSeparation(firstCause) || isAboutOneNode;
+                    EXPECT_TRUE(firstCause == cause || mayBeRefined) << finding->text.english();
                 }
             }
         }

@@ -146,6 +146,13 @@ TEST_F(Incidents, AlternatingCausesOfOneNodeKeepOneId) {
     advanceTo(CauseCode::PacketLoss, 100s, 130s);
 }
 
+TEST_F(Incidents, PartitionContinuesWhileANodeBridgesIt) {
+    add(CauseCode::Partition, {"a", "b"}, 0s, 130s).subject = "cluster";
+    add(CauseCode::PartialPartition, {"a", "b"}, 131s).subject = "cluster";
+    ASSERT_EQ(headings(), Texts{"partial-partition"});
+    EXPECT_EQ(group()[0].id, "0");
+}
+
 TEST_F(Incidents, RestartOfAHungNodeDoesNotRenameTheIncident) {
     add(CauseCode::Hung, {"a"}, 0s, 600s);
     add(CauseCode::Dead, {"a"}, 600s, 608s);
