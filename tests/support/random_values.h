@@ -163,7 +163,6 @@ private:
     /// A view has either its decoded state, its opaque state, or the size and digest of that state.
     void fill(poller::MemberView& view) {
         fill<poller::MemberView>(view);
-        view.userStateBytes = 0;  // Not recorded.
         if (make<bool>()) {
             view.omitted = {};
             view.userState.clear();
@@ -175,10 +174,6 @@ private:
             view.omitted = {view.omitted.size, view.omitted.digest};
             view.userState.clear();
         }
-    }
-    void fill(poller::CheckResponse& response) {
-        fill<poller::CheckResponse>(response);
-        response.userStateBytes = 0;  // Not recorded.
     }
     void fill(poller::RecordList& records) {
         for (int i = 0; i < 2; ++i) {

@@ -182,6 +182,7 @@ void map(Mapper& mapper, pb::CheckResponse& pb, poller::CheckResponse& value) {
     PB_FIELD(received, received);
     PB_FIELD(elapsed, elapsed);
     PB_FIELD(address, address);
+    PB_FIELD(user_state_bytes, userStateBytes);
 }
 
 void map(Mapper& mapper, pb::NetworkError& pb, io::NetworkError& value) {
@@ -400,6 +401,7 @@ void map(Mapper& mapper, pb::FetchSucceeded& pb, poller::MemberView& value) {
     PB_MESSAGE(rows, rows);
     PB_FIELD(requested_at, requestedAt);
     PB_FIELD(received_at, receivedAt);
+    PB_FIELD(user_state_bytes, userStateBytes);
     // On macOS, std::size_t and std::uint64_t are different types.
     std::uint64_t wireBytes = value.wireBytes;
     pb.set_wire_bytes(convertDelta(mapper, {typeid(pb), "wire_bytes"}, pb.wire_bytes(), wireBytes));
