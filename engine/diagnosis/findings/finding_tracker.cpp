@@ -358,7 +358,8 @@ void FindingTracker::fire(const FindingContext& context, OpenFinding& open) {
         if (earlier.since < finding.since &&
             isRefinement(finding, earlier, isPresent, context.conditions)) {
             finding.since = earlier.since;
-            finding.startMargin = earlier.startMargin;
+            // A sampled cause can be older than the symptom that first revealed it.
+            finding.startMargin = std::max(earlier.startMargin, context.findStartMargin(finding));
         }
     };
     for (const auto& [key, other] : m_open) {
