@@ -174,7 +174,11 @@ NodeFailures findLargestFailure(std::vector<Match>& matches, const NodeCondition
     std::map<CauseCode, NodeFailures> failures;
     for (Match& match : matches) {
         const Finding& finding = match.finding;
-        if (match.isTentative || !finding.isAlarm() || !match.symptoms.hasAny(kNoContactSymptoms)) {
+        // A failed server has no symptoms once it is listed as left.
+        const bool isWithoutContact = match.symptoms.hasAny(kNoContactSymptoms) ||
+                                      finding.cause == CauseCode::Dead ||
+                                      finding.cause == CauseCode::Hung;
+        if (match.isTentative || !finding.isAlarm() || !isWithoutContact) {
             continue;
         }
         if (const auto count = std::ranges::count_if(finding.nodes, isDown); count > 0) {
