@@ -19,8 +19,8 @@ std::string findEndedPod(const PodTracker& pods, std::string_view node) {
 }
 
 /// Returns true if the peers have recently listed a dead node again, although its port has never
-/// answered. After a reap, such a return does not raise the incarnation.
-bool hasRejoinedUnreachable(base::Instant now, const NodeEvidence& node) {
+/// answered. Either the node runs behind a firewall, or a peer has spread a stale member list.
+bool wasListedAgain(base::Instant now, const NodeEvidence& node) {
     const MemberStatus& status = node.status;
     const std::optional<Absence>& absence = status.history()->currentAbsence;
     if (!absence || status.lastResponseTime() || status.isStartTimeEstimated()) {
@@ -54,7 +54,6 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
     const Product& product = findNodeProduct(context, status);
     const bool hasExited = node.facts.has(Fact::ProcessExited);
     const std::string endedPod = findEndedPod(context.store.pods, name);
-    const bool hasRejoined = hasRejoinedUnreachable(context.snapshot.now(), node);
     if (!endedPod.empty()) {
         finding.text(formatDownTitle(status, phrase("pod not running")));
     } else if (!hasExited) {
@@ -82,16 +81,17 @@ void reportDeadNode(const RuleContext& context, const NodeEvidence& node, Findin
             phrase("Check why pod {0} ended without a graceful leave. In its namespace, run "
                    "\"kubectl events --for pod/{0}\".",
                    endedPod));
-    } else if (hasRejoined) {
-        finding.advice(phrase(
-            "Check that {0} accepts inbound TCP and UDP on its gossip port {1}, and that its "
-            "process keeps running. The node rejoined while that port did not answer.",
-            name, status.address().port));
     } else if (!hasExited) {
         finding.advice(
             phrase("Check from another host whether {0} is running, because a partition looks the "
                    "same from here. If it is, check the routes to it, and that no firewall blocks "
                    "inbound TCP and UDP on its gossip port {1}.",
+                   name, status.address().port));
+    } else if (wasListedAgain(context.snapshot.now(), node)) {
+        finding.advice(
+            phrase("Restart {0} unless it is running. If it is, check that no firewall rejects "
+                   "inbound TCP "
+                   "and UDP on its gossip port {1}.",
                    name, status.address().port));
     } else if (node.facts.has(Fact::RemovedServer)) {
         finding.advice(

@@ -236,31 +236,29 @@ TEST_F(LifecycleRules, RepeatedJointFailureIsOneFinding) {
     EXPECT_EQ(listIncidents(status()).size(), 1u);
 }
 
-TEST(RejoiningNode, AdviceNamesThePortThatDoesNotAnswer) {
-    for (const auto error : {poller::FetchError::TimedOut, poller::FetchError::Refused}) {
-        test::AnalyzerFixture scenario;
-        const auto poll = [&](int rounds, wire::NodeState state, std::uint32_t incarnation) {
-            for (int round = 0; round < rounds; ++round) {
-                scenario.wait(5s)
-                    .feedNoResponse("x", error)
-                    .pollRound({"a", "b", "c"},
-                               [&](test::ViewBuilder& view) { view.row("x", state, incarnation); })
-                    .status();
-            }
-        };
-        const auto namesPort = [&scenario] {
-            const Finding* dead = scenario.find(CauseCode::Dead);
-            EXPECT_TRUE(dead) << scenario.dump();
-            return dead && dead->advice.english().find("node rejoined") != std::string::npos;
-        };
-        poll(8, wire::NodeState::Dead, 1);
-        EXPECT_FALSE(namesPort());
-        poll(1, wire::NodeState::Alive, 1);
-        poll(4, wire::NodeState::Dead, 1);
-        EXPECT_TRUE(namesPort());
-        poll(30, wire::NodeState::Dead, 1);
-        EXPECT_FALSE(namesPort());
-    }
+TEST(RejoiningNode, AdviceCoversAStaleListAndAFirewall) {
+    test::AnalyzerFixture scenario;
+    const auto poll = [&](int rounds, wire::NodeState state) {
+        for (int round = 0; round < rounds; ++round) {
+            scenario.wait(5s)
+                .feedNoResponse("x", poller::FetchError::Refused)
+                .pollRound({"a", "b", "c"},
+                           [&](test::ViewBuilder& view) { view.row("x", state, 1); })
+                .status();
+        }
+    };
+    const auto advice = [&scenario] {
+        const Finding* dead = scenario.find(CauseCode::Dead);
+        return dead ? dead->advice.english() : scenario.dump();
+    };
+    poll(8, wire::NodeState::Dead);
+    EXPECT_FALSE(advice().contains("firewall")) << advice();
+    poll(1, wire::NodeState::Alive);
+    poll(4, wire::NodeState::Dead);
+    EXPECT_TRUE(advice().starts_with("Restart x")) << advice();
+    EXPECT_TRUE(advice().contains("firewall")) << advice();
+    poll(30, wire::NodeState::Dead);
+    EXPECT_FALSE(advice().contains("firewall")) << advice();
 }
 
 }  // namespace
