@@ -41,9 +41,7 @@ void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now)
     if (node.state != MemberState::Alive || record.isLeaving()) {
         node.stateText = stateText(record);
     }
-    if (const std::optional<base::Duration> rtt = displayedRtt(record)) {
-        node.rttText = TextFormat::rtt(rtt);
-    }
+    node.rttText = displayedRttText(record);
     node.losesPings = !node.hasEnded() && record.rtt.size() >= kMinPings && !record.currentRtt();
     node.timer = readSuspicionTimer(record, now);
 }

@@ -30,11 +30,8 @@ QString rttText(const Node& node, base::WallTime) {
         return NodeColumns::tr("%1 (old)", "round-trip time")
             .arg(TextFormat::rtt(node.currentRtt()));
     }
-    const std::optional<base::Duration> rtt = displayedRtt(node);
-    if (rtt && node.isRttOverTcp) {
-        return NodeColumns::tr("%1 (TCP)", "round-trip time").arg(TextFormat::rtt(rtt));
-    }
-    return TextFormat::rtt(rtt);
+    const QString text = displayedRttText(node);
+    return text.isEmpty() ? TextFormat::placeholder() : text;
 }
 
 QString rttToolTip(const Node& node, base::WallTime now) {

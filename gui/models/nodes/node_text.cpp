@@ -89,6 +89,15 @@ std::optional<base::Duration> displayedRtt(const NodeRecord& record) {
     return record.isRttOld ? std::nullopt : record.currentRtt();
 }
 
+QString displayedRttText(const NodeRecord& record) {
+    const std::optional<base::Duration> rtt = displayedRtt(record);
+    if (!rtt) {
+        return {};
+    }
+    const QString text = TextFormat::rtt(rtt);
+    return record.isRttOverTcp ? NodeRow::tr("%1 (TCP)", "round-trip time").arg(text) : text;
+}
+
 std::optional<double> displayedLoss(const NodeRecord& record) {
     if (record.isLocal || !record.isMeasured || hasLeftOrBeenReaped(record)) {
         return std::nullopt;

@@ -24,6 +24,8 @@ QString describeSuspecter(const Suspecter& suspecter);
 /// reaped nodes.
 /// An old RTT is no value either, so that it is not filtered, exported or shown on the map.
 std::optional<base::Duration> displayedRtt(const NodeRecord& record);
+/// Returns displayedRtt() as text, with its transport if that is TCP, or an empty string.
+QString displayedRttText(const NodeRecord& record);
 /// Returns the value for the loss column in percent. Dead nodes show 100.
 std::optional<double> displayedLoss(const NodeRecord& record);
 /// Returns a summary for screen readers, with the node's name, state, time in state and suspecters.

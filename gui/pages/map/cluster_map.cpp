@@ -178,8 +178,7 @@ void ClusterMap::followSession() {
 bool ClusterMap::hasOutdatedRtt() const {
     return !isLarge() && std::ranges::any_of(scene().map.nodes, [this](const MapNode& node) {
         const NodeRecord* record = m_models.nodes.record(node.name);
-        const auto rtt = record ? displayedRtt(*record) : std::nullopt;
-        return node.rttText != (rtt ? TextFormat::rtt(rtt) : QString());
+        return node.rttText != (record ? displayedRttText(*record) : QString());
     });
 }
 

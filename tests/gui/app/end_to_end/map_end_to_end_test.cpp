@@ -37,11 +37,12 @@ class MapEndToEndTest : public QObject {
         m_fixture->cluster.drain();
         QVERIFY(snapshot().localNode);
     }
-    void observe(const swimscope::session::Source& source) {
+    void observe(const swimscope::session::Source& source, bool alwaysPing = false) {
         ConnectionSettings settings;
         settings.seeds = {m_fixture->cluster.seed()};
         settings.mode = AccessMode::Observe;
         settings.source = source;
+        settings.alwaysPing = alwaysPing;
         settings.approveCommand();
         QCOMPARE(m_fixture->bridge->start(settings), QString());
         m_fixture->advance();
@@ -61,7 +62,8 @@ class MapEndToEndTest : public QObject {
             QVERIFY(!map().findNodeRect(drawn.name).isEmpty());
             QCOMPARE(static_cast<int>(drawn.state), rtt.data(NodeTableModel::StateRole).toInt());
             const QString cell = rtt.data().toString();
-            QCOMPARE(drawn.rttText, cell.endsWith("ms") ? cell : QString());
+            QCOMPARE(drawn.rttText,
+                     cell.endsWith("ms") || cell.endsWith("(TCP)") ? cell : QString());
             QCOMPARE(drawn.findingSeverity, table.record(drawn.name)->findingSeverity);
         }
     }
@@ -102,7 +104,7 @@ private Q_SLOTS:
     }
 
     void drawsTheLinkThatAFindingNames() {
-        observe({});
+        observe({}, /*alwaysPing=*/true);
         QVERIFY(m_fixture->cluster.apply(swimscope::sim::Cut{2, 1, /*oneWay=*/true}));
         m_fixture->advance(std::chrono::minutes(3));
         const MapLink link{*snapshot().find("web-2"), *snapshot().find("web-1"), /*isOneWay=*/true};
