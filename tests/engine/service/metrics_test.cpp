@@ -197,6 +197,7 @@ TEST_F(Metrics, OutagesAndPartitionsHaveNoNodeOrRole) {
         if (code == "no-quorum" || code == "ring-unavailable" || code.ends_with("partition")) {
             addFinding(cause, Severity::Critical, "a");
             m_status.findings.back().id = code;
+            m_status.findings.back().subject = code;
         }
     }
     addDeadNode("a", "client");

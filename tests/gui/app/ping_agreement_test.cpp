@@ -146,7 +146,8 @@ public:
             readHistory(),
             {"JSON", findLastNumber(m_pingJson, R"("rttMs":)").value_or(0),
              findLastNumber(verdicts, R"("lossRate":)").value()},
-            {"metrics", 1000 * findLastNumber(metrics, R"(percentile="50"} )").value_or(0),
+            {"metrics",
+             1000 * findLastNumber(metrics, R"(percentile="50",transport="udp"} )").value_or(0),
              findLastNumber(metrics, R"(ping_loss_ratio{cluster=""} )").value()},
         };
     }

@@ -109,9 +109,10 @@ private Q_SLOTS:
             diagnosis::MemberHistory history;
             history.currentAbsence = diagnosis::Absence{.refused = isRefused};
             diagnosis::NodeEvaluation status;
-            status.nodeVerdict = {diagnosis::Verdict::Dead};
             status.history = history;
-            return stateText(makeWebNode(status));
+            NodeRecord record = makeWebNode(status);
+            swimscope::gui::test::setVerdict(record, {diagnosis::Verdict::Dead});
+            return stateText(record);
         };
         QCOMPARE(describe(false), QStringLiteral("unreachable"));
         QCOMPARE(describe(true), QStringLiteral("dead"));
