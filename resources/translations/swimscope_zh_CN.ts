@@ -6792,10 +6792,6 @@
             <translation>请检查全部 {0} 台服务器是否都在运行并已加入 {1}。</translation>
         </message>
         <message>
-            <source>{0} servers lost: {1}</source>
-            <translation>{0} 台服务器失联：{1}</translation>
-        </message>
-        <message>
             <source>Servers responding: {0} of {1} expected</source>
             <translation>有响应的服务器：{0} 台，预期 {1} 台</translation>
         </message>
@@ -8743,12 +8739,6 @@
             <source>Check {0} first, and do not remove a running node. Probable cause: {1}.</source>
             <translation>请先检查 {0}，不要移除仍在运行的节点。可能的原因：{1}。</translation>
         </message>
-        <message numerus="yes">
-            <source>{0}, {1} of {2} servers alive</source>
-            <translation>
-                <numerusform>{0}，{2} 台服务器中有 {1} 台存活</numerusform>
-            </translation>
-        </message>
         <message>
             <source>{0} server down: {1} ({2})</source>
             <translation>{0} 服务器宕机：{1}（{2}）</translation>
@@ -9468,10 +9458,6 @@
             <translation>请检查 {0} 的进程、主机和网络。请勿从哈希环中移除仍在运行的实例。</translation>
         </message>
         <message>
-            <source>Check why {0} are missing, and restore the servers that no other server replaces.</source>
-            <translation>请检查 {0} 缺失的原因，并恢复未被其他服务器替代的服务器。</translation>
-        </message>
-        <message>
             <source>became the leader of {0}</source>
             <translation>成为 {0} 的 leader</translation>
         </message>
@@ -9520,10 +9506,6 @@
         <message>
             <source>Loki, Mimir or Tempo</source>
             <translation>Loki、Mimir 或 Tempo</translation>
-        </message>
-        <message>
-            <source>Check that {0} accepts inbound TCP and UDP on its gossip port {1}, and that its process keeps running. The node rejoined while that port did not answer.</source>
-            <translation>请检查 {0} 的 gossip 端口 {1} 是否允许入站 TCP 和 UDP，以及其进程是否持续运行。该节点在此端口无响应期间重新加入过。</translation>
         </message>
         <message>
             <source>Node isolated, or all advertise addresses wrong: {0}</source>
@@ -10501,6 +10483,36 @@
             <source>Nomad clients do not gossip. To check a client, run &quot;nomad node status&quot;. To check the servers, use the configuration or the address of one.</source>
             <translation>Nomad 客户端不参与 gossip。要检查客户端，请运行“nomad node status”。要检查服务器，请使用某个服务器的配置或地址。</translation>
         </message>
+        <message numerus="yes">
+            <source>{0}, {1} of {2} servers listed as alive</source>
+            <translation>
+                <numerusform>{0}，{2} 台服务器中有 {1} 台被列为存活</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>{0} server in {1} unreachable from here: {2}</source>
+            <translation>{1} 中的 {0} 服务器从本机不可达：{2}</translation>
+        </message>
+        <message>
+            <source>Check from another host whether {0} is running, because a partition looks the same from here. If it has stopped, restore it.</source>
+            <translation>请从另一台主机检查 {0} 是否在运行，因为从本机看，网络分区的表现与此相同。如果已停止，请将其恢复。</translation>
+        </message>
+        <message>
+            <source>{0} servers lost or unreachable: {1}</source>
+            <translation>{0} 台服务器失联或不可达：{1}</translation>
+        </message>
+        <message>
+            <source>Check from another host whether {0} are running. Restore those that have stopped, unless another server replaces them.</source>
+            <translation>请从另一台主机检查 {0} 是否在运行。请恢复已停止的服务器，除非已有其他服务器取代它们。</translation>
+        </message>
+        <message>
+            <source>marked dead</source>
+            <translation>被标记为失效</translation>
+        </message>
+        <message>
+            <source>Restart {0} unless it is running. If it is, check that no firewall rejects inbound TCP and UDP on its gossip port {1}.</source>
+            <translation>如果 {0} 没有在运行，请将其重启。如果在运行，请检查是否有防火墙拒绝其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -11227,6 +11239,11 @@
         <message>
             <source>unreachable</source>
             <translation>不可达</translation>
+        </message>
+        <message>
+            <source>%1 (TCP)</source>
+            <comment>round-trip time</comment>
+            <translation>%1 (TCP)</translation>
         </message>
     </context>
     <context>
@@ -12528,6 +12545,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>left (%1 after failure)</source>
             <translation>已离开（其中 %1 个先发生故障）</translation>
         </message>
+        <message>
+            <source>marked dead</source>
+            <translation>被标记为失效</translation>
+        </message>
     </context>
     <context>
         <name>ClusterMenus</name>
@@ -12970,11 +12991,6 @@ Samples: %4 (latest %5 ago)</source>
             <source>unlisted</source>
             <comment>no member list has the node</comment>
             <translation>未列出</translation>
-        </message>
-        <message>
-            <source>%1 (TCP)</source>
-            <comment>round-trip time</comment>
-            <translation>%1 (TCP)</translation>
         </message>
     </context>
     <context>

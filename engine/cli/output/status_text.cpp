@@ -31,16 +31,19 @@ constexpr std::size_t kCheckStateWidth = 13;
 std::string countsText(const diagnosis::ClusterStatus& status) {
     const diagnosis::VerdictCounts& counts = status.counts;
     std::size_t removed = 0;
+    bool mayDeadNodesRun = false;
     for (const diagnosis::MemberStatus& member : status.members) {
         if (member.wasRemoved()) {
             ++removed;
         }
+        mayDeadNodesRun = mayDeadNodesRun || diagnosis::isOnlyUnreachable(member);
     }
     std::string text;
     for (const diagnosis::MemberState state : diagnosis::kMemberStates) {
         if (const std::size_t count = counts.of(state); count > 0) {
-            text +=
-                (text.empty() ? ": " : ", ") + std::to_string(count) + " " + memberStateName(state);
+            const bool isOnlyMarked = state == diagnosis::MemberState::Dead && mayDeadNodesRun;
+            text += (text.empty() ? ": " : ", ") + std::to_string(count) +
+                    (isOnlyMarked ? " marked " : " ") + memberStateName(state);
             if (state == diagnosis::MemberState::Left && removed > 0) {
                 text += " (" + std::to_string(std::min(removed, count)) + " after failure)";
             }

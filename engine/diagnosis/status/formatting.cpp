@@ -68,8 +68,8 @@ Phrase formatPoolName(const PoolSummary& pool) {
 Phrase formatPool(const PoolSummary& pool) {
     Phrase text = phrase("{0}: {1}", formatPoolName(pool), formatObserverCount(pool.nodeCount));
     if (const std::size_t total = std::max(pool.aliveServers, pool.expectedServers); total > 0) {
-        text = plural(total, "{0}, {1} of {2} server alive", "{0}, {1} of {2} servers alive", text,
-                      pool.aliveServers, total);
+        text = plural(total, "{0}, {1} of {2} server listed as alive",
+                      "{0}, {1} of {2} servers listed as alive", text, pool.aliveServers, total);
     }
     if (!pool.announcedLeader.empty() && pool.raft.empty()) {
         text = plural(pool.elections, "{0}, last announced leader {1}, {2} election",

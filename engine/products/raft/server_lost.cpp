@@ -1,6 +1,7 @@
 #include "engine/diagnosis/rules/application/graceful_restart.h"
 #include "engine/diagnosis/rules/application/outage.h"
 #include "engine/diagnosis/rules/registry.h"
+#include "engine/diagnosis/status/unreachable_node.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 
@@ -37,6 +38,23 @@ bool isServerBeingExamined(const RuleContext& context, const MemberStatus& serve
     });
 }
 
+void describeMissingServer(const RuleContext& context, const Site& site, const MemberStatus& server,
+                           FindingBuilder& finding) {
+    const std::string_view name = server.name();
+    if (isOnlyUnreachable(server) && context.factsOf(name).has(Fact::FetchFailed)) {
+        finding
+            .text(phrase("{0} server in {1} unreachable from here: {2}", site.traits().name,
+                         site.name, name))
+            .advice(phrase("Check from another host whether {0} is running, because a partition "
+                           "looks the same from here. If it has stopped, restore it.",
+                           name));
+        return;
+    }
+    finding.text(phrase("{0} server lost in {1}: {2}", site.traits().name, site.name, name))
+        .advice(phrase(
+            "Check why {0} is missing, and restore it unless another server replaces it.", name));
+}
+
 void reportLostServer(const RuleContext& context, const Site& site, const std::string& name,
                       FindingBuilder& finding) {
     const ClusterSnapshot& snapshot = context.snapshot;
@@ -55,10 +73,7 @@ void reportLostServer(const RuleContext& context, const Site& site, const std::s
         return;
     }
     if (!wasLeaveObserved || server.history()->failedAt) {
-        finding.text(phrase("{0} server lost in {1}: {2}", site.traits().name, site.name, name))
-            .advice(phrase(
-                "Check why {0} is missing, and restore it unless another server replaces it.",
-                name));
+        describeMissingServer(context, site, server, finding);
         if (isServerBeingExamined(context, server)) {
             finding.markTentative();
         }
@@ -157,9 +172,10 @@ Rule makeServerLostRule() {
         .kind = RuleKind::IndependentCause,
         .precedes = CauseCode::TooFewNodes,
         .cluster = {.report = reportLostServers},
-        .groupTitle = base::Template<2>("{0} servers lost: {1}"),
+        .groupTitle = base::Template<2>("{0} servers lost or unreachable: {1}"),
         .groupAdvice = base::Template<1>(
-            "Check why {0} are missing, and restore the servers that no other server replaces."),
+            "Check from another host whether {0} are running. Restore those that have stopped, "
+            "unless another server replaces them."),
         .retest = checkPeerSetRetest,
         .detection = Detection::Prompt,
     };

@@ -520,7 +520,10 @@ Markup ReportWriter::writeNode(const NodeHistory& node) const {
     }
     const std::vector<StatePeriod> periods = listStatePeriods(node.lane->intervals);
     const Markup states = writeItems("div", node.problems, [&](const StatePeriod& period) {
-        return text(phrase("{0}: {1}", diagnosis::formatState(period.state),
+        // The history has the peers' verdict, which a node behind a partition gets too.
+        const bool isDead = period.state == diagnosis::MemberState::Dead;
+        return text(phrase("{0}: {1}",
+                           isDead ? phrase("marked dead") : diagnosis::formatState(period.state),
                            describeState(period, /*isLast=*/period == periods.back())));
     });
     const Markup incidents = writeItems("span", node.incidents, [](std::size_t number) {

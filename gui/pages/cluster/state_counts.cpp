@@ -1,7 +1,10 @@
 #include "gui/pages/cluster/state_counts.h"
 
 #include <QPainter>
+#include <algorithm>
+#include <ranges>
 
+#include "engine/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/widgets/style/state_glyph.h"
@@ -28,6 +31,12 @@ int countRemovedNodes(const NodeStore& store) {
     return removed;
 }
 
+bool hasUnreachableNode(const NodeStore& store) {
+    return std::ranges::any_of(std::views::iota(0, store.size()), [&store](int i) {
+        return diagnosis::isOnlyUnreachable(store.at(i).status);
+    });
+}
+
 }  // namespace
 
 StateCounts::StateCounts(const NodeTableModel& model, QWidget* parent)
@@ -46,6 +55,9 @@ int StateCounts::count(MemberState state) const {
 QString StateCounts::label(MemberState state) const {
     if (state == MemberState::Left && m_removedCount > 0) {
         return tr("left (%1 after failure)").arg(m_removedCount);
+    }
+    if (state == MemberState::Dead && m_hasUnreachableNode) {
+        return tr("marked dead");
     }
     return TextFormat::stateLabel(state);
 }
@@ -130,6 +142,7 @@ void StateCounts::paintEvent(QPaintEvent*) {
 
 void StateCounts::refresh() {
     m_removedCount = countRemovedNodes(m_model.store());
+    m_hasUnreachableNode = hasUnreachableNode(m_model.store());
     setAccessibleName(summaryText());
     setToolTip(summaryText());
     updateGeometry();

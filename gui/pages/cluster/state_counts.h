@@ -41,6 +41,7 @@ private:
     const NodeTableModel& m_model;
     /// Number of nodes that failed and were then forced to leave.
     int m_removedCount = 0;
+    bool m_hasUnreachableNode = false;
 };
 
 }  // namespace swimscope::gui

@@ -117,7 +117,7 @@ TEST_F(IncidentReport, OnlyAnotherStateEndsAState) {
                        {between(7min, 1h), Alive}}}};
     render();
     expectInOrder({"suspect: 12:00:00 to 12:01:00 (1 min 00 s)",
-                   "dead: 12:01:00 to 12:07:00 (at least 3 min 00 s)</div> </td>",
+                   "marked dead: 12:01:00 to 12:07:00 (at least 3 min 00 s)</div> </td>",
                    "left: since 12:01:00 (at least 7 min 54 s)</div> </td>"});
 }
 

@@ -159,7 +159,7 @@ TEST_F(StatusReport, TextHasPoolsChecksAndCandidates) {
     addSymptom();
     const std::string text = report();
     for (const char* part :
-         {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers alive",
+         {"Consul LAN pool, datacenter dc1: 2 nodes, 1 of 3 servers listed as alive",
           "last announced leader a, 2 elections\n", "pending      UDP\nnot-checked  Raft\n",
           "1 alive, 1 dead\n", "Possible causes: "}) {
         EXPECT_NE(text.find(part), std::string::npos) << part << " is missing in\n" << text;

@@ -340,6 +340,7 @@ TEST(ServerRules, MinoritySideNeverShowsTheLeaderAsAbsent) {
                 EXPECT_EQ(finding.cause == findCause("no-quorum"),
                           isCritical && finding.text.english().starts_with("No reachable quorum"))
                     << scenario.dump();
+                EXPECT_FALSE(finding.text.english().contains("server lost")) << scenario.dump();
             }
         }
     }
@@ -997,6 +998,22 @@ TEST(ServerRules, RemovedServerDoesNotProlongAMassFailure) {
     later.depart("s3", later.left);
     pollConsul(scenario, {later});
     EXPECT_EQ(scenario.status().headline.health, Health::Warning) << scenario.dump();
+}
+
+TEST(ServerRules, MassFailureOutlastsTheRemovalOfACrashedServer) {
+    test::AnalyzerFixture scenario;
+    ConsulPool pool = makeConsulServers(3);
+    pool.running["c1"] = pool.running["c2"] = {{"role", "node"}, {"dc", "dc1"}};
+    pollConsul(scenario, {pool});
+    for (const char* name : {"s3", "c1"}) {
+        pool.depart(name, pool.failed);
+        pool.errors[name] = poller::FetchError::Refused;
+    }
+    pollConsul(scenario, {pool});
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical) << scenario.dump();
+    pool.depart("s3", pool.left);
+    pollConsul(scenario, {pool}, /*rounds=*/6);
+    EXPECT_EQ(scenario.status().headline.health, Health::Critical) << scenario.dump();
 }
 
 TEST(ServerRules, RemovedServerCountsAsDownOnlyIfItCrashed) {

@@ -39,8 +39,8 @@ inline Values matchAll(const QString& text, const QString& pattern) {
 }
 /// Reads the nonzero counts of a text such as "4 alive, 1 dead".
 inline Values parseCounts(const QString& text) {
-    return matchAll(text,
-                    R"(\b(?<value>[1-9]\d*) (?<key>alive|suspect|dead|left|disputed|unknown))");
+    return matchAll(
+        text, R"(\b(?<value>[1-9]\d*) (marked )?(?<key>alive|suspect|dead|left|disputed|unknown))");
 }
 
 /// The CLI's output and the service's metrics for the feed of one session.
