@@ -247,7 +247,7 @@ public:
         return counts;
     }
     Values reportPeriods() const {
-        static const QRegularExpression period(R"(<div>(\w+): (?:since )?(\S+) )");
+        static const QRegularExpression period(R"(<div>(?:marked )?(\w+): (?:since )?(\S+) )");
         Values periods;
         const Values cells = readReportNodes(R"(<td class="states">(?<value>.*?)</td>)");
         for (const auto& [node, cell] : cells.asKeyValueRange()) {

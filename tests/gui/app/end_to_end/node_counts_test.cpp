@@ -29,8 +29,8 @@ class NodeCountsTest : public QObject {
         return counts;
     }
     static Counts readProse(const QString& text) {
-        return readCounts(text,
-                          R"((?<count>\d+) (?<state>alive|suspect|dead|left|disputed|unknown))");
+        return readCounts(
+            text, R"((?<count>\d+) (marked )?(?<state>alive|suspect|dead|left|disputed|unknown))");
     }
     static Counts readMetrics(const StatusRef& status) {
         swimscope::service::ClusterState cluster;
