@@ -13605,6 +13605,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Marked dead since %1, by %2 of %3 nodes. The node may still be running, for example behind a partition.</source>
             <translation>自 %1 起被 %3 个节点中的 %2 个标记为失效。该节点可能仍在运行，例如位于网络分区的另一侧。</translation>
         </message>
+        <message>
+            <source>Marked dead since %1, and no longer listed. The node may still be running, for example behind a partition.</source>
+            <translation>自 %1 起被标记为失效，且已不在成员列表中。该节点可能仍在运行，例如位于网络分区的另一侧。</translation>
+        </message>
     </context>
     <context>
         <name>RoundTripSection</name>

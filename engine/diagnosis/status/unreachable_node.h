@@ -11,8 +11,7 @@ inline bool isOnlyUnreachable(const MemberStatus& node) {
     if (node.verdict() != Verdict::Dead || !absence || absence->refused) {
         return false;
     }
-    const bool isMarkedDead = !node.isGoneUnobserved() && !node.isOnlyInHistory();
-    return isMarkedDead && !node.isDeadWithoutAddress() && !node.isSwimscopeNode();
+    return !node.isGoneUnobserved() && !node.isDeadWithoutAddress() && !node.isSwimscopeNode();
 }
 
 }  // namespace swimscope::diagnosis

@@ -90,7 +90,14 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
 QString describeDeadNode(const NodeRecord& record, const diagnosis::ClusterStatus* status) {
     const QString start = TextFormat::startTime(record.since, record.status.isStartTimeEstimated());
     if (diagnosis::isOnlyUnreachable(record.status)) {
-        return bold(NodeStatusText::tr("Unreachable from here.")) +
+        const QString title = bold(NodeStatusText::tr("Unreachable from here."));
+        if (record.status.reapedSince()) {
+            return title + NodeStatusText::tr(
+                               "Marked dead since %1, and no longer listed. The node may "
+                               "still be running, for example behind a partition.")
+                               .arg(start.toHtmlEscaped());
+        }
+        return title +
                NodeStatusText::tr(
                    "Marked dead since %1, by %2 of %3 nodes. The node may still be running, "
                    "for example behind a partition.")

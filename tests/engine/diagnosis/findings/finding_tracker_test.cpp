@@ -12,6 +12,7 @@
 #include "engine/diagnosis/limits.h"
 #include "engine/diagnosis/rules/registry.h"
 #include "engine/diagnosis/status/formatting.h"
+#include "engine/diagnosis/status/unreachable_node.h"
 #include "tests/support/analyzed_cluster.h"
 #include "tests/support/analyzer_fixture.h"
 
@@ -254,6 +255,19 @@ TEST_P(Account, NodesBehindAPartitionAreUnreachableAndThenReachableAgain) {
     EXPECT_TRUE(texts.contains("n-0005: unreachable from here, marked dead by ")) << texts;
     EXPECT_TRUE(texts.contains("n-0005: reachable again")) << texts;
     EXPECT_FALSE(texts.contains("was dead")) << texts;
+}
+
+TEST_P(Account, SilentNodeIsStillOnlyUnreachableAfterARestart) {
+    start(5);
+    disconnect(5);
+    run(3min);
+    host().restart(1min);
+    run(40s);
+    int unreachable = 0;
+    for (const MemberStatus& member : status().members) {
+        unreachable += isOnlyUnreachable(member) ? 1 : 0;
+    }
+    EXPECT_EQ(unreachable, 1);
 }
 
 TEST_P(Account, LaterFaultsNeverChangeAResolvedFinding) {
