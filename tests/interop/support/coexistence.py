@@ -199,8 +199,9 @@ class Step:
     max_lost_packets: int
 
     @property
-    def session_count(self):
-        return 2 if self.name == "message" else 1
+    def max_framing_errors(self):
+        """One per session. `doctor` tries three requests with memberlist's framing."""
+        return {"message": 2, "doctor": 3}.get(self.name, 1)
 
 
 class VariantRun:
@@ -361,7 +362,7 @@ def compare_effects(step, variant):
         return
 
     for (level, text), count in trial.problems().items():
-        is_documented = (level, text) == FRAMING_ERROR and count <= step.session_count
+        is_documented = (level, text) == FRAMING_ERROR and count <= step.max_framing_errors
         if (level, text) not in control.log and not is_documented:
             yield f"the nodes logged {count} times: [{level}] {text[:200]}"
     allowed = ROUTINE_CALLBACKS | REQUESTED_CALLBACKS.get(step.name, set())
