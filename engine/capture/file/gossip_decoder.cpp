@@ -87,8 +87,12 @@ bool provesGossip(const Part& part) {
         return part.kind == Part::Kind::Encryption || part.kind == Part::Kind::Checksum ||
                part.kind == Part::Kind::Compression;
     }
-    constexpr std::string_view kFieldNames[] = {"SeqNo", "Incarnation", "UserStateLen",
-                                                "UserMsgLen"};
+    // Any packet that starts with this type is a user message, whatever it contains.
+    if (part.messageType() == wire::MessageType::User) {
+        constexpr std::size_t kStreamHeaderBytes = 16;
+        return base::asText(part.bytes).substr(0, kStreamHeaderBytes).contains("UserMsgLen");
+    }
+    constexpr std::string_view kFieldNames[] = {"SeqNo", "Incarnation", "UserStateLen"};
     return std::ranges::any_of(kFieldNames, [&part](std::string_view name) {
         return base::asText(part.bytes).contains(name);
     });

@@ -8,13 +8,18 @@
 
 namespace swimscope::capture {
 
-std::optional<IpPacket> FragmentReassembler::add(const IpPacket& fragment) {
+std::optional<IpPacket> FragmentReassembler::add(const IpPacket& fragment,
+                                                 std::vector<StoredFrame>& frames) {
     if (fragment.cutAt) {
         return fragment.fragmentOffset == 0 ? std::optional(fragment) : std::nullopt;
     }
     const auto partial = findOrAdd(fragment);
     partial->buffer.insert(fragment.fragmentOffset, fragment.payload);
-    if (partial->buffer.memory() > kMaxFragmentMemory) {
+    for (StoredFrame& frame : std::exchange(frames, {})) {
+        partial->frameMemory += frame.memoryUsage();
+        partial->frames.push_back(std::move(frame));
+    }
+    if (std::max(partial->buffer.memory(), partial->frameMemory) > kMaxFragmentMemory) {
         m_packets.erase(partial);
         return std::nullopt;
     }
@@ -25,6 +30,7 @@ std::optional<IpPacket> FragmentReassembler::add(const IpPacket& fragment) {
         return std::nullopt;
     }
     m_completed = std::move(partial->buffer);
+    frames = std::move(partial->frames);
     IpPacket packet = partial->header;
     m_packets.erase(partial);
     packet.payload = m_completed.contiguous();

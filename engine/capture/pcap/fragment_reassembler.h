@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <list>
 #include <optional>
+#include <vector>
 
 #include "engine/capture/pcap/frame_parser.h"
 #include "engine/capture/pcap/reassembly_buffer.h"
@@ -13,8 +14,9 @@ namespace swimscope::capture {
 class FragmentReassembler {
 public:
     /// Returns the packet that `fragment` completes, which is valid until the next call. A first
-    /// fragment that the snapshot length has cut is returned at once.
-    std::optional<IpPacket> add(const IpPacket& fragment);
+    /// fragment that the snapshot length has cut is returned at once. `frames` carry
+    /// `fragment`, and afterward the returned packet.
+    std::optional<IpPacket> add(const IpPacket& fragment, std::vector<StoredFrame>& frames);
 
 private:
     struct PartialPacket {
@@ -23,6 +25,8 @@ private:
         ReassemblyBuffer buffer{};
         /// Known from the last fragment.
         std::optional<std::size_t> size{};
+        std::vector<StoredFrame> frames{};
+        std::size_t frameMemory = 0;
     };
 
     std::list<PartialPacket>::iterator findOrAdd(const IpPacket& fragment);

@@ -8,13 +8,16 @@ namespace {
 
 constexpr std::uint16_t kEtherTypeIpv4 = 0x0800;
 constexpr std::uint16_t kEtherTypeIpv6 = 0x86dd;
+constexpr std::uint16_t kEtherTypeBridging = 0x6558;
 /// IEEE 802.1Q, IEEE 802.1ad and its nonstandard predecessor.
 constexpr std::uint16_t kEtherTypesVlan[] = {0x8100, 0x88a8, 0x9100};
 
 enum IpProtocol : std::uint8_t {
     kIpHopByHop = 0,
+    kIpInIp = 4,
     kIpTcp = 6,
     kIpUdp = 17,
+    kIpv6InIp = 41,
     kIpRouting = 43,
     kIpFragment = 44,
     kIpAuthentication = 51,
@@ -164,7 +167,58 @@ bool readIpv6Header(IpPacket& packet) {
     return consumeHeader(packet, kFragmentHeaderSize);
 }
 
+struct TunnelHeader {
+    std::size_t size = 0;
+    LinkType content = LinkType::Ethernet;
+};
+
+/// See RFC 7348 section 5, and RFC 8926 section 3.1.
+std::optional<TunnelHeader> readUdpTunnelHeader(base::BytesView bytes) {
+    constexpr std::size_t kSize = 8;
+    constexpr std::uint8_t kVxlanFlags = 0x08;
+    constexpr std::uint8_t kGroupPolicyFlag = 0x80;
+    if (bytes.size() < kSize || bytes[7] != 0) {
+        return std::nullopt;
+    }
+    if (bytes[0] == (kVxlanFlags | kGroupPolicyFlag) || readUint32(bytes, 0) == kVxlanFlags << 24) {
+        return TunnelHeader{kSize};
+    }
+    const bool isGeneve = bytes[0] >> 6 == 0 && (bytes[1] & 0x3f) == 0;
+    const std::size_t geneveSize = kSize + std::size_t{4} * bytes[0];
+    const std::uint16_t etherType = readUint16(bytes, 2);
+    if (isGeneve && etherType == kEtherTypeBridging) {
+        return TunnelHeader{geneveSize};
+    }
+    if (isGeneve && (etherType == kEtherTypeIpv4 || etherType == kEtherTypeIpv6)) {
+        return TunnelHeader{geneveSize, LinkType::RawIp};
+    }
+    return std::nullopt;
+}
+
 }  // namespace
+
+std::optional<IpPacket> parseTunnel(IpPacket packet) {
+    constexpr std::size_t kUdpHeaderSize = 8;
+    removeExtensionHeaders(packet);
+    std::optional<TunnelHeader> header;
+    if (packet.protocol == kIpInIp || packet.protocol == kIpv6InIp) {
+        header = {0, LinkType::RawIp};
+    } else if (packet.protocol == kIpUdp && consumeHeader(packet, kUdpHeaderSize)) {
+        header = readUdpTunnelHeader(packet.payload);
+    }
+    if (!header || !consumeHeader(packet, header->size)) {
+        return std::nullopt;
+    }
+    std::optional<IpPacket> inner =
+        parseIpPacket(header->content, {.time = packet.time,
+                                        .bytes = packet.payload,
+                                        .missingBytes = packet.size - packet.payload.size()});
+    if (inner) {
+        inner->cutAt = inner->cutAt ? packet.cutAt : std::nullopt;
+        inner->capturePoint = packet.capturePoint;
+    }
+    return inner;
+}
 
 std::optional<IpPacket> parseIpPacket(LinkType linkType, const CapturedFrame& frame) {
     const base::BytesView bytes = skipLinkHeader(linkType, frame.bytes);

@@ -16,13 +16,6 @@ namespace swimscope::capture {
 
 enum class LinkType : std::uint8_t { Ethernet, Loopback, RawIp, CookedV1, CookedV2 };
 
-struct CapturedFrame {
-    base::WallTime time{};
-    base::BytesView bytes{};
-    /// Number of bytes beyond the snapshot length.
-    std::size_t missingBytes = 0;
-};
-
 /// An IPv4 or IPv6 packet, or a fragment of one.
 struct IpPacket {
     base::WallTime time{};
@@ -63,6 +56,9 @@ struct TcpSegment {
 };
 
 std::optional<IpPacket> parseIpPacket(LinkType linkType, const CapturedFrame& frame);
+/// Returns the IP packet inside a whole packet of VXLAN, Geneve or IP-in-IP. A tunnel is recognized
+/// by its headers and not by its port, which differs between products.
+std::optional<IpPacket> parseTunnel(IpPacket packet);
 /// `packet` must start at fragment offset 0.
 std::optional<TransportPayload> parseUdp(IpPacket packet);
 std::optional<TcpSegment> parseTcp(IpPacket packet);

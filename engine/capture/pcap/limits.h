@@ -12,6 +12,12 @@ inline constexpr std::size_t kMaxFragmentedPackets = 64;
 /// Memory for one packet. Only heavily overlapping or tiny fragments exceed it.
 inline constexpr std::size_t kMaxFragmentMemory = 256u << 10;
 
+/// Number of nested tunnels that are read.
+inline constexpr int kMaxTunnelDepth = 3;
+
+/// Memory for the frames that can be saved.
+inline constexpr std::size_t kMaxFrameLogBytes = 64u << 20;
+
 inline constexpr std::chrono::milliseconds kDuplicateWindow{1};
 /// Number of preceding UDP packets with which a packet is compared.
 inline constexpr std::size_t kMaxDuplicateCandidates = 256;

@@ -5,12 +5,14 @@
 #include <filesystem>
 #include <memory>
 #include <string_view>
+#include <vector>
 
 #include <pcap/pcap.h>
 
 #include "engine/base/output_file.h"
 #include "engine/capture/pcap/duplicate_filter.h"
 #include "engine/capture/pcap/fragment_reassembler.h"
+#include "engine/capture/pcap/limits.h"
 #include "engine/capture/pcap/tcp_reassembler.h"
 #include "engine/platform/input_file.h"
 
@@ -40,21 +42,40 @@ std::optional<LinkType> findLinkType(int dataLinkType) {
     }
 }
 
-CapturedFrame makeCapturedFrame(const pcap_pkthdr& header, const std::uint8_t* bytes) {
+CapturedFrame makeCapturedFrame(const pcap_pkthdr& header, const std::uint8_t* bytes,
+                                int dataLinkType) {
     constexpr std::int64_t kYear2200 = 7'258'118'400;
     const std::chrono::seconds seconds(std::clamp<std::int64_t>(header.ts.tv_sec, 0, kYear2200));
     // With PCAP_TSTAMP_PRECISION_NANO, tv_usec counts nanoseconds.
     const base::Duration fraction(std::clamp<std::int64_t>(header.ts.tv_usec, 0, 999'999'999));
     return {.time = base::WallTime(seconds + fraction),
             .bytes = {bytes, header.caplen},
-            .missingBytes = header.len - std::min(header.len, header.caplen)};
+            .missingBytes = header.len - std::min(header.len, header.caplen),
+            .dataLinkType = dataLinkType};
 }
 
 base::Phrase describeDamage(pcap_t* file) {
     if (std::feof(pcap_file(file)) != 0) {
         return base::phrase("the input ends in the middle of a frame");
     }
-    return base::phrase("the data is damaged or unsupported ({0})", std::string(pcap_geterr(file)));
+    const std::string reason = pcap_geterr(file);
+    // libpcap has no error codes, and does not translate its messages.
+    if (reason.starts_with("an interface has a snapshot length")) {
+        return base::phrase(
+            "its interfaces have different snapshot lengths, so convert it with \"editcap -F pcap "
+            "FILE new.pcap\"");
+    }
+    if (reason.starts_with("an interface has a type")) {
+        return base::phrase(
+            "its interfaces have different link types, so convert it with \"tshark -r FILE -U IP "
+            "-w "
+            "new.pcapng\"");
+    }
+    return base::phrase("the data is damaged or unsupported ({0})", reason);
+}
+
+bool isCompressedCapture(std::string_view path) {
+    return path.ends_with(".pcap.gz") || path.ends_with(".pcapng.gz");
 }
 
 class PcapReader {
@@ -117,7 +138,7 @@ private:
             if (result != 1) {
                 return base::Error{describeDamage(file)};
             }
-            handleFrame(*linkType, makeCapturedFrame(*header, bytes));
+            handleFrame(*linkType, makeCapturedFrame(*header, bytes, pcap_datalink(file)));
             ++m_frameCount;
             if (m_frameCount % kFramesPerProgress == 0) {
                 reportProgress(/*isWaiting=*/false);
@@ -127,32 +148,69 @@ private:
     }
 
     void handleFrame(LinkType linkType, const CapturedFrame& frame) {
+        m_lastTime = frame.time;
         m_connections.finishIdle(frame.time);
-        std::optional<IpPacket> packet = parseIpPacket(linkType, frame);
-        if (packet && packet->isFragment()) {
-            if (packet->fragmentOffset > 0) {
-                m_hasLaterFragments = true;
-            } else if (!m_firstFragmentFrame) {
-                m_firstFragmentFrame = m_frameCount;
-            }
-            packet = m_fragments.add(*packet);
-        }
+        std::vector<StoredFrame> fragments;
+        const std::optional<IpPacket> packet = readInnermostPacket(linkType, frame, fragments);
         if (!packet) {
             return;
         }
+        const auto passFrames = [&](const base::Endpoint& from, const base::Endpoint& to) {
+            if (fragments.empty()) {
+                m_sink.handleFrame(frame, from, to);
+            }
+            for (const StoredFrame& each : fragments) {
+                m_sink.handleFrame({each.time, each.bytes, each.missingBytes, frame.dataLinkType},
+                                   from, to);
+            }
+        };
         if (const std::optional<TransportPayload> udp = parseUdp(*packet)) {
             const bool isCooked = linkType == LinkType::CookedV1 || linkType == LinkType::CookedV2;
             if (!isCooked || m_duplicates.admit(*packet, *udp)) {
+                passFrames(udp->from, udp->to);
                 m_sink.handlePayload(*udp);
             }
         } else if (const std::optional<TcpSegment> segment = parseTcp(*packet)) {
+            passFrames(segment->from, segment->to);
             m_connections.add(*segment);
         }
     }
 
+    /// Reassembles fragments and opens tunnels. `fragments` receives the frames of a fragmented
+    /// packet.
+    std::optional<IpPacket> readInnermostPacket(LinkType linkType, const CapturedFrame& frame,
+                                                std::vector<StoredFrame>& fragments) {
+        std::optional<IpPacket> packet = parseIpPacket(linkType, frame);
+        for (int depth = 0; packet && depth <= kMaxTunnelDepth; ++depth) {
+            if (packet->isFragment()) {
+                if (fragments.empty()) {
+                    fragments.emplace_back(frame);
+                }
+                packet = addFragment(*packet, fragments);
+            }
+            std::optional<IpPacket> inner = packet ? parseTunnel(*packet) : std::nullopt;
+            if (!inner) {
+                return packet;
+            }
+            packet = inner;
+        }
+        return std::nullopt;
+    }
+
+    std::optional<IpPacket> addFragment(const IpPacket& fragment,
+                                        std::vector<StoredFrame>& frames) {
+        if (fragment.fragmentOffset > 0) {
+            m_hasLaterFragments = true;
+        } else if (!m_firstFragmentFrame) {
+            m_firstFragmentFrame = m_frameCount;
+        }
+        return m_fragments.add(fragment, frames);
+    }
+
     /// Returns false once the sink has requested a stop.
     bool reportProgress(bool isWaiting) {
-        ReadProgress progress{.frameCount = m_frameCount, .isWaiting = isWaiting};
+        ReadProgress progress{
+            .frameCount = m_frameCount, .time = m_lastTime, .isWaiting = isWaiting};
         // Other frames can come between two fragments.
         constexpr std::uint64_t kFragmentDistance = 8;
         progress.lacksFragments = m_firstFragmentFrame && !m_hasLaterFragments &&
@@ -175,6 +233,7 @@ private:
     DuplicateFilter m_duplicates;
     TcpReassembler m_connections;
     std::uint64_t m_frameCount = 0;
+    base::WallTime m_lastTime{};
     std::optional<std::uint64_t> m_firstFragmentFrame;
     bool m_hasLaterFragments = false;
     bool m_isStopped = false;
@@ -190,10 +249,14 @@ bool isCaptureFile(const std::string& path) {
     if (!std::filesystem::is_regular_file(path, ignored)) {
         return false;
     }
-    return path.ends_with(".pcap") || path.ends_with(".pcapng") || base::hasCaptureSignature(path);
+    const bool hasCaptureName = path.ends_with(".pcap") || path.ends_with(".pcapng");
+    return hasCaptureName || isCompressedCapture(path) || base::hasCaptureSignature(path);
 }
 
 base::Status readPcap(const std::string& path, PayloadSink& sink) {
+    if (isCompressedCapture(path) && !base::hasCaptureSignature(path)) {
+        return base::Error{base::phrase("the file is compressed, so unpack it with gunzip")};
+    }
     return PcapReader(path, sink).read();
 }
 

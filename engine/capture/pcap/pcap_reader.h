@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,6 +12,26 @@
 
 /// Reads pcap and pcapng files up to the transport layer. Nothing here is specific to memberlist.
 namespace swimscope::capture {
+
+struct CapturedFrame {
+    base::WallTime time{};
+    base::BytesView bytes{};
+    /// Number of bytes beyond the snapshot length.
+    std::size_t missingBytes = 0;
+    /// A DLT constant of libpcap.
+    int dataLinkType = 0;
+};
+
+/// A CapturedFrame that owns its bytes.
+struct StoredFrame {
+    explicit StoredFrame(const CapturedFrame& frame)
+        : time(frame.time), bytes(base::toBytes(frame.bytes)), missingBytes(frame.missingBytes) {}
+    std::size_t memoryUsage() const { return sizeof(StoredFrame) + bytes.size(); }
+
+    base::WallTime time;
+    base::Bytes bytes;
+    std::size_t missingBytes;
+};
 
 /// The data of a UDP packet, or what one side of a TCP connection has sent until the other side
 /// sent data or the connection ended.
@@ -30,6 +51,8 @@ struct TransportPayload {
 
 struct ReadProgress {
     std::uint64_t frameCount = 0;
+    /// Time of the last frame.
+    base::WallTime time{};
     /// From 0 to 1. Unset for a pipe.
     std::optional<double> fraction{};
     /// True if the reader waits for a pipe.
@@ -43,6 +66,10 @@ class PayloadSink {
 public:
     virtual ~PayloadSink() = default;
     virtual void handlePayload(const TransportPayload& payload) = 0;
+    /// Receives the frame of each UDP packet and TCP segment, or the frames of all its fragments.
+    /// In a tunnel, the endpoints are the inner ones.
+    virtual void handleFrame(const CapturedFrame& /*frame*/, const base::Endpoint& /*from*/,
+                             const base::Endpoint& /*to*/) {}
     /// Called every 1,000 frames, before waiting for a pipe, every 100 ms of that wait, and at the
     /// end. Returns false to stop reading.
     virtual bool handleProgress(const ReadProgress& progress) = 0;

@@ -420,7 +420,7 @@ TEST(PcapFile, ReportsProgressAndStops) {
     const Collector whole = collect(capture.bytes());
     ASSERT_EQ(whole.progress.size(), 3u);
     EXPECT_NEAR(whole.progress[0].fraction.value(), 0.4, 0.1);
-    EXPECT_THAT(whole.progress[2], testing::FieldsAre(2500u, 1.0, false, false));
+    EXPECT_THAT(whole.progress[2], testing::FieldsAre(2500u, testing::_, 1.0, false, false));
 
     Collector stopped;
     stopped.onProgress = [](const ReadProgress&) { return false; };
