@@ -37,7 +37,7 @@ test_packages=(
 # Additional packages of `packaging/test --full`. The unpacked sshd needs libwrap0 and libwtmpdb0.
 full_test_packages=(
     iproute2 nftables fonts-noto-core doxygen man-db fish zsh weston qt6-wayland
-    openssh-client libwrap0 'libwtmpdb0?' tcpdump
+    openssh-client libwrap0 'libwtmpdb0?' tcpdump tshark
 )
 developer_packages=(clang-22 clang-tidy-22 libclang-rt-22-dev libbenchmark-dev)
 # Installing these packages would start a service, so unpack_peers only unpacks them.

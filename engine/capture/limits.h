@@ -42,11 +42,14 @@ inline constexpr std::size_t kMaxTransmissions = 1000;
 inline constexpr std::size_t kMaxCapturedMessageBytes = 64u << 20;
 inline constexpr std::size_t kMaxLiveMessageBytes = 2u << 20;
 
-/// BroadcastCheck gives no result with more node names or a longer one. Its memory grows with the
-/// square of the number.
+/// TrafficMeter gives no distribution with more node names or a longer one. Its memory grows with
+/// the square of the number.
 inline constexpr std::size_t kMaxCheckedNodes = 1000;
 inline constexpr std::size_t kMaxCheckedNameBytes = 1024;
-/// Number of earlier messages whose repetition BroadcastCheck recognizes.
-inline constexpr std::size_t kMaxRememberedMessages = 100'000;
+/// Further kinds and reasons share one entry of the summary.
+inline constexpr std::size_t kMaxMessageKinds = 20;
+inline constexpr std::size_t kMaxRejectionReasons = 8;
+/// Maximum number of entries in the distribution of one kind.
+inline constexpr std::size_t kMaxSentShares = 256;
 
 }  // namespace swimscope::capture

@@ -5,7 +5,6 @@
 #include "engine/app_protocols/incoming.h"
 #include "engine/app_protocols/message_kind.h"
 #include "engine/app_protocols/serf/serf_codec.h"
-#include "engine/capture/limits.h"
 #include "engine/diagnosis/product/product.h"
 
 namespace swimscope::capture {
@@ -98,12 +97,7 @@ std::optional<events::MessageRecord> decodeMessageContent(base::BytesView bytes,
     std::optional<app_protocols::AppEvent> event = app_protocols::looksLikeSerfMessage(bytes)
                                                        ? decodeSerfContent(bytes)
                                                        : decodePlainContent(bytes, isTcp);
-    std::optional<events::MessageRecord> content =
-        event ? takeMessageContent(*event) : std::nullopt;
-    if (content) {
-        content->truncatePayload(kMaxPartBytes);
-    }
-    return content;
+    return event ? takeMessageContent(*event) : std::nullopt;
 }
 
 void applyProductFormat(const diagnosis::Product& product, events::MessageRecord& message) {

@@ -17,8 +17,6 @@ struct CapturedCopy {
     base::Endpoint from{};
     base::Endpoint to{};
     bool isTcp = false;
-    /// True if the packet has further messages, which memberlist never adds to a direct message.
-    bool isInCompound = false;
 };
 
 /// The nodes of a cluster whose packets are visible.

@@ -104,9 +104,7 @@ void MessageTracker::addReceived(base::Instant now, const ReceivedCopy& copy,
 
 std::vector<events::MessageId> MessageTracker::addPacket(base::Instant now, const Packet& packet) {
     expire(now);
-    if (!packet.isTcp) {
-        m_broadcasts.addPacket(m_cluster, packet);
-    }
+    m_meter.addPacket(m_cluster, packet);
     std::vector<events::MessageId> ids;
     for (const base::BytesView bytes : listUserPayloads(packet)) {
         const std::size_t hash = hashContent(bytes);
@@ -127,6 +125,7 @@ std::vector<events::MessageId> MessageTracker::addPacket(base::Instant now, cons
             setContent(*message, *std::move(content));
         }
         addToPath(*message, packet);
+        countMessage(*message, packet.isTcp);
         keepOpen(now, *message);
         // A capture controls its own clock, so time alone does not limit the updates of a long
         // path.
@@ -265,10 +264,8 @@ void MessageTracker::addToPath(Message& message, const Packet& packet) {
     if (elapsed < -kCopyWindow && !message.path.empty()) {
         elapsed = message.path.back().elapsed;
     }
-    const bool isInCompound =
-        std::ranges::count(packet.parts, Part::Kind::Message, &Part::kind) > 1;
     message.path.insert(std::ranges::upper_bound(message.path, elapsed, {}, &CapturedCopy::elapsed),
-                        {elapsed, packet.from, packet.to, packet.isTcp, isInCompound});
+                        {elapsed, packet.from, packet.to, packet.isTcp});
     // The vector can have twice the capacity.
     charge(message, 2 * sizeof(CapturedCopy));
 }
@@ -314,23 +311,31 @@ void MessageTracker::expire(base::Instant now) {
         if (!isFull && isEarly) {
             return;
         }
-        if (isEarly) {
+        if (isEarly && !oldest.hashes.empty()) {
             // Further copies would start a record that lacks the first ones.
-            m_broadcasts.addGap();
+            m_meter.addGap();
         }
-        checkReach(oldest);
+        countCopies(oldest);
         close(oldest);
     }
 }
 
-void MessageTracker::checkReach(Message& message) {
-    events::MessageRecord& record = message.record;
-    // A TCP message has no hash.
-    if (message.path.empty() || message.hashes.empty() || record.isOutgoing()) {
+void MessageTracker::countMessage(Message& message, bool isTcp) {
+    if (message.kind || message.record.isOutgoing()) {
         return;
     }
-    record.reach =
-        m_broadcasts.addMessage(m_cluster, record.time, message.hashes.front(), message.path);
+    if (m_product) {
+        applyProductFormat(*m_product, message.record);
+    }
+    message.kind = m_meter.countMessage(message.record, isTcp);
+}
+
+void MessageTracker::countCopies(Message& message) {
+    if (!message.kind || message.path.front().isTcp) {
+        return;
+    }
+    events::MessageRecord& record = message.record;
+    record.reach = m_meter.countCopies(m_cluster, *message.kind, record, message.path);
     if (record.reach != events::MessageReach::NoKnownMiss) {
         schedule(message, base::Instant::min());
     }

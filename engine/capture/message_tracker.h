@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "engine/capture/broadcast_check.h"
 #include "engine/capture/limits.h"
 #include "engine/capture/message_path.h"
 #include "engine/capture/packet.h"
+#include "engine/capture/traffic_meter.h"
 #include "engine/events/message_record.h"
 
 namespace swimscope::diagnosis {
@@ -60,8 +60,9 @@ public:
         m_maxBytes = std::max(m_maxBytes, kMaxCapturedMessageBytes);
     }
     bool seesTransmissions() const { return static_cast<bool>(m_cluster.findName); }
-    /// Receives the UDP packets, and each peer's UDP message when its record closes.
-    BroadcastCheck& broadcasts() { return m_broadcasts; }
+    /// Receives the packets of addPacket() and the peers' messages in them.
+    TrafficMeter& meter() { return m_meter; }
+    void countIfRejected(const Packet& packet) { m_meter.countIfRejected(m_cluster, packet); }
     /// Sets the product that decodes the records that are taken from then on.
     void setProduct(const diagnosis::Product& product) { m_product = &product; }
 
@@ -118,6 +119,8 @@ private:
         std::size_t bytes = 0;
 
         std::vector<CapturedCopy> path;
+        /// Set once the meter has counted the message.
+        std::optional<TrafficMeter::KindIndex> kind;
         /// The recipients in `path`, once that has reached kMaxTransmissions.
         std::set<base::Endpoint> pathRecipients;
         std::set<base::Endpoint> unlistedSenders;
@@ -140,14 +143,15 @@ private:
     void keepOpen(base::Instant now, Message& message);
     void leaveClosingOrder(Message& message);
     void schedule(Message& message, base::Instant time);
-    void checkReach(Message& message);
+    void countMessage(Message& message, bool isTcp);
+    void countCopies(Message& message);
     void close(Message& message);
     /// Returns null if the record equals the last one.
     events::MessageRef publish(Message& message);
 
     std::size_t m_maxBytes;
     CapturedCluster m_cluster;
-    BroadcastCheck m_broadcasts;
+    TrafficMeter m_meter;
     const diagnosis::Product* m_product = nullptr;
     /// The time of the last expire().
     base::Instant m_now{};

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/capture/packet.h"
+#include "engine/capture/pcap/frame_log.h"
 
 namespace swimscope::capture {
 
@@ -33,6 +34,9 @@ public:
     /// queued.
     std::vector<Packet> copyAfter(std::uint64_t number, base::WallTime since);
 
+    /// The frames of the session's captures by tcpdump, which the consumer can save.
+    FrameLog& frames() { return m_frames; }
+
 private:
     struct List {
         void trimToBackgroundLimits();
@@ -53,6 +57,7 @@ private:
     std::uint64_t m_count = 0;
     base::Instant m_windowEnd{};
     std::size_t m_windowCount = 0;
+    FrameLog m_frames;
 };
 
 }  // namespace swimscope::capture

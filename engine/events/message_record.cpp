@@ -266,9 +266,6 @@ base::Phrase formatMessageResult(const MessageRecord& message) {
             text = text.empty() ? part : base::phrase("{0}; {1}", text, part);
         }
     };
-    if (message.reach == MessageReach::LostBroadcast) {
-        append(base::phrase("Lost broadcast"));
-    }
     append(summarizeRecipients(message));
     if (keepsCirculating(message)) {
         append(countCopies(message));

@@ -65,13 +65,10 @@ enum class DeliveryEvidence : std::uint8_t {
     Responded,
 };
 
-/// The result of capture::BroadcastCheck for a message that a node did not get.
 enum class MessageReach : std::uint8_t {
-    /// The message was sent to every node, or was not checked.
+    /// The message was sent to every node, or the capture may lack some of its copies.
     NoKnownMiss,
-    /// The message was gossiped, but was not sent to every node.
-    LostBroadcast,
-    /// The message went to only some nodes, and can be a direct message.
+    /// The capture has every copy, and none was sent to the nodes without evidence.
     SomeNodes,
 };
 
@@ -241,6 +238,8 @@ struct MessageRecord {
 
 /// Never null in a feed.
 using MessageRef = std::shared_ptr<const MessageRecord>;
+
+using MessagePayloads = std::map<MessageId, base::Shared<base::Bytes>>;
 
 // The words for a message. Front ends use no others.
 

@@ -169,10 +169,12 @@ inline constexpr base::Duration kDemoStartTimeout = std::chrono::seconds(5);
 inline constexpr std::size_t kMaxDemoGuests = 32;
 /// A demo node ignores a larger application state.
 inline constexpr std::size_t kMaxDemoStateBytes = 4096;
-/// Maximum memory of the packets between other nodes that wait for the session.
-inline constexpr std::size_t kMaxPeerTrafficBytes = 8u << 20;
-/// Number of addresses in the filter of a capture. packaging/capture has the same limit.
-inline constexpr std::size_t kMaxCapturedNodes = 512;
+/// Maximum memory of the packets between other nodes that wait for the session. It leaves room
+/// beside a message of the maximum size.
+inline constexpr std::size_t kMaxPeerTrafficBytes = 32u << 20;
+/// The kernel passes packets to tcpdump up to a second late. A capture that is stopped waits at
+/// most this long for them.
+inline constexpr base::Duration kCaptureDrainTime = std::chrono::milliseconds(2500);
 /// Interval at which a session takes those packets.
 inline constexpr base::Duration kPeerTrafficInterval = std::chrono::milliseconds(100);
 /// Time for which a capture can still deliver the packets of a closed socket.

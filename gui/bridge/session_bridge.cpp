@@ -110,6 +110,12 @@ SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(creat
     connect(&m_status, &SessionStatus::changed, this, [this] {
         m_packets.setJoinMode(m_status.connectionState().mode == AccessMode::Join);
         m_packets.setLocalName(m_status.nodeName());
+        // The background keeps too few packets for the messages of a capture.
+        const bool isCapturing =
+            m_status.capture().kind == events::CaptureState::Kind::Running && !m_status.isDemo();
+        if (isCapturing && m_packets.capture() == PacketLogModel::Capture::NotRequested) {
+            m_packets.setCapture(PacketLogModel::Capture::Running);
+        }
     });
     connect(&m_captureBridge, &CaptureBridge::stepRead, this, &SessionBridge::applyCaptureStep);
     connectHistory();
@@ -253,7 +259,7 @@ void SessionBridge::openFile(const ConnectionSettings& settings) {
 void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
     m_status.clock().stopAt(step.summary.until);
     applyFeed(step.records);
-    m_status.setBroadcasts(step.summary.broadcasts);
+    m_status.setTraffic(step.summary.traffic);
     m_packets.append({std::move(step.packets)}, m_models.findings.status());
     if (step.summary.isFinished) {
         m_packets.markEnded();
@@ -416,6 +422,10 @@ void SessionBridge::fetchFeed() {
         m_feed.fetchFeed(*m_session);
         m_recorder.poll();
     }
+}
+
+const capture::FrameLog* SessionBridge::frames() const {
+    return m_packetQueue ? &m_packetQueue->frames() : nullptr;
 }
 
 void SessionBridge::fetchPackets() {

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "engine/base/result.h"
+#include "engine/capture/pcap/frame_log.h"
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/session.h"
 #include "gui/bridge/capture_bridge.h"
@@ -52,6 +53,9 @@ public:
     NodeTableModel& nodes() { return m_models.nodes; }
     ConsoleModel& console() { return m_models.console; }
     PacketLogModel& packets() { return m_packets; }
+    /// Returns the frames of the session's captures, also after its end, or null.
+    const capture::FrameLog* frames() const;
+    events::MessagePayloads listPayloads() const { return m_models.listPayloads(); }
     SessionStatus& status() { return m_status; }
     MemberViewsModel& memberViews() { return m_models.memberViews; }
     FindingsModel& findings() { return m_models.findings; }

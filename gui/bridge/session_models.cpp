@@ -153,6 +153,26 @@ void SessionModels::beginMeasurement(swim::CommandId id) {
     connectivity.beginMeasurement(id);
 }
 
+events::MessagePayloads SessionModels::listPayloads() const {
+    events::MessagePayloads payloads;
+    const auto add = [&payloads](const events::MessageRecord& message) {
+        if (!message.payload->empty()) {
+            payloads.try_emplace(message.id, message.payload);
+        }
+    };
+    for (const events::FeedDigest* digest : {&m_digests.all, &m_earlierMessages}) {
+        for (const events::FeedRecord& record : digest->records()) {
+            if (const auto* message = record.as<events::MessageRecord>()) {
+                add(*message);
+            }
+        }
+    }
+    for (const events::MessageRef& message : console.listMessages()) {
+        add(*message);
+    }
+    return payloads;
+}
+
 void SessionModels::markEnded() {
     m_hasEnded = true;
     if (m_isLive) {

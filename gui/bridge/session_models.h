@@ -37,6 +37,8 @@ public:
     void markEnded();
     /// Returns the headline of the live session, also during a replay.
     const ClusterHeadline& liveHeadline() const { return m_liveHeadline; }
+    /// Returns the payloads that the Console shows, or will show again after a replay.
+    events::MessagePayloads listPayloads() const;
 
     /// Stops showing the received records.
     void suspendLive();

@@ -3,6 +3,7 @@
 The nodes run on the loopback interface of the test's own network namespace. pkexec_capture.py has
 the tests with the real pkexec."""
 
+import json
 import os
 import signal
 import socket
@@ -11,7 +12,8 @@ from pathlib import Path
 
 from support.capture_host import (HELPER, CaptureHost, as_user, build_folder, install,
                                   list_capture_processes, wait_for_no_capture_process)
-from support.harness import Case, enter_host, in_default_suite, program, wait_until
+from support.harness import (Case, assert_stays, built, enter_host, in_default_suite, program,
+                             wait_until)
 from support.peers import GoPeer, wait_converged
 
 MIN_IPV6_MTU = "1280"
@@ -54,17 +56,50 @@ class SessionTest(TcpdumpCase):
         state = host.request("start", "running")
         self.assertEqual((state["can_stop"], state["dropped"], state["uncovered"]), (True, 0, []))
         self.assertEqual(host.send_and_wait(a, b, 10)["caveat"], "")
-        host.wait(lambda e: e.get("checked") or e.get("unchecked"), "the broadcast check")
 
         state = host.request("stop", "off")
-        self.assertEqual((state["error"], state["checked"] + state["unchecked"]), ("", 1))
+        self.assertEqual((state["error"], state["messages"]), ("", 1))
         wait_for_no_capture_process()
         a.execute("sized-best b 11")
 
         state = host.request("start", "running")
-        self.assertEqual(state["checked"] + state["unchecked"], 1)
+        self.assertEqual(state["messages"], 1)
         host.send_and_wait(b, c, 12)
         self.assertEqual(host.seen(lambda e: e.get("size") == 11), [])
+
+    def test_a_stop_delivers_the_last_messages(self):
+        a, _, _ = self.start_peers()
+        host = CaptureHost(a.address, "abc")
+        for size in range(1, 4):
+            host.request("start", "running")
+            a.execute(f"sized-best b {size}")
+            self.assertEqual(host.request("stop", "off")["messages"], size)
+            self.assertTrue(host.seen(lambda e, size=size: e.get("size") == size))
+
+    def test_a_saved_capture_has_the_messages_of_the_live_one(self):
+        tshark = program("tshark", "tshark")
+        self.set_small_mtu()
+        a, b, c = self.start_peers()
+        host = CaptureHost(a.address, "abc")
+        host.request("start", "running")
+        a.execute("sized-best b 10")
+        b.execute(f"send-best c {os.urandom(4000).hex()}")
+        c.execute("sized-reliable a 3000000")
+        a.wait_event("message", size=3000000)
+        host.request("stop", "off")
+        live = sorted({e["id"]: e["size"] for e in host.events("path")}.values())
+        self.assertEqual(live, [10, 4000, 3000000])
+
+        path = os.path.join(self.scratch, "saved.pcap")
+        host.write_line(f"save {path}")
+        host.wait(lambda e: e == {"event": "saved", "ok": True}, "the saved file")
+        replay = subprocess.run([built("SWIMSCOPE_NODE", "swimscope-node"), "replay", path, "--json"],
+                                check=True, capture_output=True, text=True)
+        lines = [json.loads(line) for line in replay.stdout.splitlines()]
+        self.assertEqual(sorted({e["id"]: e["bytes"] for e in lines if e["event"] == "message"}.values()),
+                         live)
+        frames = subprocess.run([tshark, "-n", "-r", path], check=True, capture_output=True, text=True)
+        self.assertEqual(len(frames.stdout.splitlines()), lines[-1]["frames"])
 
     def test_the_local_node_is_covered_and_receives_after_a_stop(self):
         a, b, _ = self.start_peers()
@@ -95,17 +130,27 @@ class SessionTest(TcpdumpCase):
     def test_ipv6_fragments(self):
         self.check_fragments("::1")
 
-    def test_a_later_node_is_uncovered_until_a_restart(self):
+    def test_an_extension_covers_later_nodes_and_loses_no_message(self):
         a, b, _ = self.start_peers()
         host = CaptureHost(a.address, "abc")
         host.request("start", "running")
-        pid = find_tcpdump_pid()
-        GoPeer("late", "127.0.0.1", a.address, port=7004)
-        host.wait_state(uncovered=["late"])
-        self.assertEqual(host.send_and_wait(a, b, 10)["caveat"], "The capture does not cover late")
-        self.assertEqual(find_tcpdump_pid(), pid)
+        late = [GoPeer(f"late{i}", "127.0.0.1", a.address, port=7004 + i) for i in range(2)]
+        host.wait_state(uncovered=["late0", "late1"])
+        self.assertIn("does not cover late0", host.send_and_wait(a, b, 1)["caveat"])
+        since = host.mark()
+        host.write_line("start")
+        size = 1
+        while not any(not e["uncovered"] for e in host.events("capture", since)):
+            size += 1
+            self.assertLess(size, 1000, "the extension has not finished")
+            a.execute(f"sized-best b {size}")
+            assert_stays(host.running, "the session runs", 0.01, every=0.01)
+        wait_converged(late, {*"abc", "late0", "late1"})
+        host.send_and_wait(late[0], late[1], size + 1)
         host.request("stop", "off")
-        self.assertEqual(host.request("start", "running")["uncovered"], [])
+        hops = {e["size"]: len(e["hops"]) for e in host.events("path")}
+        self.assertEqual(hops, dict.fromkeys(range(1, size + 2), 1))
+        wait_for_no_capture_process()
 
     def test_kernel_drops_are_counted(self):
         a, _, _ = self.start_peers()

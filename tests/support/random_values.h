@@ -141,6 +141,8 @@ private:
             value = m_random.nextBelow(4) > 0 ? T(make<typename T::value_type>()) : T();
         } else if constexpr (kIsInstanceOf<T, std::vector> || kIsInstanceOf<T, std::set>) {
             value = {make<typename T::value_type>(), make<typename T::value_type>()};
+        } else if constexpr (kIsInstanceOf<T, std::map>) {
+            value.emplace(make<typename T::key_type>(), make<typename T::mapped_type>());
         } else if constexpr (kIsInstanceOf<T, std::shared_ptr>) {
             using Element = std::remove_const_t<typename T::element_type>;
             value = std::make_shared<Element>(make<Element>());

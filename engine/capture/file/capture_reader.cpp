@@ -65,6 +65,7 @@ private:
     bool isAborted() const { return m_isAborted && m_isAborted(); }
     void recordCutPayload(const TransportPayload& payload);
     void addGossip(Packet& packet, TransportPayload::Kind kind);
+    void updateProduct() { m_messages.setProduct(products::all().find(m_members.productId())); }
     /// While input is available, capture time passes too fast to need periodic updates.
     void addDueMessages(base::Instant now, base::Duration maxInterval = base::Duration::max());
     base::Phrase findCaveat() const;
@@ -123,7 +124,6 @@ void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
             return;
         case GossipDecoder::Verdict::Undecryptable:
             m_undecryptedSender = m_undecryptedSender.value_or(payload.from);
-            m_messages.broadcasts().addGap();
             break;
         case GossipDecoder::Verdict::Rejected:
             break;
@@ -134,6 +134,7 @@ void CaptureReader::Impl::handlePayload(const TransportPayload& payload) {
             addGossip(result.packet, payload.kind);
             break;
     }
+    m_messages.countIfRejected(result.packet);
     truncateTcpMessage(result.packet);
     result.packet.number = ++m_lastNumber;
     m_stepBytes += result.packet.memoryUsage();
@@ -149,9 +150,14 @@ void CaptureReader::Impl::recordCutPayload(const TransportPayload& payload) {
         m_decoder.isGossipAddress(payload.from)) {
         m_cutAt = payload.cutAt;
     }
-    if (payload.kind == TransportPayload::Kind::Udp && m_decoder.isGossipAddress(payload.to)) {
+    const bool isTcp = payload.kind != TransportPayload::Kind::Udp;
+    const bool isResponse = payload.kind == TransportPayload::Kind::TcpResponse;
+    if (!m_decoder.isGossipAddress(isResponse ? payload.from : payload.to)) {
+        return;
+    }
+    m_messages.meter().countCutPacket(isTcp);
+    if (!isTcp) {
         m_members.discardStates();
-        m_messages.broadcasts().addGap();
     }
 }
 
@@ -171,12 +177,13 @@ void CaptureReader::Impl::addGossip(Packet& packet, TransportPayload::Kind kind)
         }
         addEvent(packet.time, std::move(event));
     }
+    updateProduct();
     packet.messageIds = m_messages.addPacket(now, packet);
 }
 
 void CaptureReader::Impl::addDueMessages(base::Instant now, base::Duration maxInterval) {
     while (m_messages.deadline().value_or(base::Instant::max()) <= now && !isAborted()) {
-        m_messages.setProduct(products::all().find(m_members.productId()));
+        updateProduct();
         events::MessageRef message = m_messages.takeRecord(now, maxInterval);
         if (!message) {
             return;
@@ -228,7 +235,7 @@ bool CaptureReader::Impl::handleProgress(const ReadProgress& progress) {
     m_summary.fraction = progress.fraction;
     m_lacksFragments = progress.lacksFragments;
     if (m_lacksFragments) {
-        m_messages.broadcasts().addGap();
+        m_messages.meter().addGap();
     }
     if (progress.isWaiting) {
         addDueMessages(m_clock.now() + m_idleTime, kMaxMessageUpdateInterval);
@@ -258,7 +265,7 @@ void CaptureReader::Impl::deliverStep() {
                                                  events::StatusUpdate{status}});
     }
     m_step.summary = m_summary;
-    m_step.summary.broadcasts = m_messages.broadcasts().result();
+    m_step.summary.traffic = m_messages.meter().summary();
     m_step.summary.notice = makeNotice();
     m_stepBytes = 0;
     const bool continues = m_handleStep(std::exchange(m_step, std::move(next)));

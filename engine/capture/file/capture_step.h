@@ -6,6 +6,7 @@
 
 #include "engine/capture/packet.h"
 #include "engine/events/feed.h"
+#include "engine/events/traffic_summary.h"
 
 namespace swimscope::capture {
 
@@ -43,7 +44,7 @@ struct CaptureSummary {
     std::optional<double> fraction{};
     /// Can change or disappear until `isFinished`.
     std::optional<CaptureNotice> notice{};
-    events::BroadcastResult broadcasts{};
+    events::TrafficSummary traffic{};
     /// True in the last step.
     bool isFinished = false;
 

@@ -1,5 +1,7 @@
 #include "engine/cli/output/capture_output.h"
 
+#include <algorithm>
+
 #include "engine/base/format.h"
 #include "engine/cli/output/feed_json.h"
 #include "engine/cli/output/feed_text.h"
@@ -37,34 +39,66 @@ TableRow makeOverheardRow(const diagnosis::MemberStatus& node) {
             events::formatMetadata(node.identity()->meta())};
 }
 
-/// A file does not state how many packets were dropped.
-events::BroadcastSummary describeFileBroadcasts(const events::BroadcastResult& result) {
-    return events::describeBroadcasts(result, /*droppedCount=*/std::nullopt);
-}
-
-bool hasUdpMessages(const events::BroadcastResult& result) {
-    return result.checkedCount() + result.uncheckedCount > 0;
-}
-
-JsonLine broadcastsJson(const events::BroadcastResult& result) {
+JsonLine kindTrafficJson(const events::TrafficSummary& summary,
+                         const events::KindTraffic& traffic) {
     JsonLine json;
-    json.add("text", describeFileBroadcasts(result).title.english())
-        .add("complete", result.completeCount)
-        .add("lost", result.lostCount)
-        .add("partial", result.partialCount)
-        .add("unchecked", result.uncheckedCount)
-        .add("relayed", result.hasRelay);
+    json.addIfNotEmpty("name", traffic.kind.id)
+        .add("text", traffic.kind.name.english())
+        .add("transport", traffic.isTcp ? "tcp" : "udp")
+        .add("count", traffic.count)
+        .add("minBytes", std::uint64_t{traffic.minSize})
+        .add("maxBytes", std::uint64_t{traffic.maxSize});
+    if (const std::optional<double> rate = summary.findRate(traffic)) {
+        json.add("perSecond", *rate);
+    }
+    if (traffic.isTcp) {
+        return json;
+    }
+    std::vector<JsonLine> distribution;
+    for (const auto& [share, count] : traffic.distribution) {
+        distribution.emplace_back()
+            .add("sent", std::uint64_t{share.sent})
+            .add("total", std::uint64_t{share.total})
+            .add("count", count);
+    }
+    json.addObjects("distribution", distribution)
+        .add("omitted", traffic.omittedCount)
+        .add("relayedCount", traffic.relayedCount);
+    if (!distribution.empty()) {
+        json.add("minTransmissions", std::uint64_t{traffic.minTransmissions})
+            .add("maxTransmissions", std::uint64_t{traffic.maxTransmissions});
+    }
     return json;
 }
 
-std::string formatBroadcasts(const events::BroadcastResult& result) {
-    if (!hasUdpMessages(result)) {
-        return {};
+void addTrafficFields(JsonLine& json, const events::TrafficSummary& summary) {
+    std::vector<JsonLine> kinds;
+    for (const events::KindTraffic& traffic : summary.kinds) {
+        kinds.push_back(kindTrafficJson(summary, traffic));
     }
-    const events::BroadcastSummary summary = describeFileBroadcasts(result);
-    std::string text = summary.title.english() + "\n";
-    for (const base::Phrase& detail : summary.details) {
-        text += "    " + printable(detail.english()) + "\n";
+    std::vector<JsonLine> rejections;
+    for (const events::RejectedPackets& packets : summary.rejected) {
+        rejections.emplace_back()
+            .add("reason", packets.reason.english())
+            .add("count", packets.count);
+    }
+    json.add("messageCount", summary.messageCount())
+        .addObjects("kinds", kinds)
+        .add("rejectedCount", summary.rejectedCount())
+        .addObjects("rejections", rejections);
+}
+
+std::string formatTraffic(const events::TrafficSummary& summary, const TextStyle& style) {
+    std::vector<TableRow> rows{{"TRAFFIC", "VALUE"}};
+    // A file does not state how many packets were dropped.
+    for (const events::TrafficRow& row : events::tabulateTraffic(summary, std::nullopt)) {
+        rows.push_back(
+            {(row.isDetail ? "    " : "") + printable(row.label.english()), row.value.english()});
+    }
+    std::string text = "\n" + formatTable(rows, style);
+    if (!std::ranges::all_of(summary.kinds, &events::KindTraffic::isTcp)) {
+        text +=
+            "About RetransmitMult and relaying: docs/guides/captures.md#how-far-a-broadcast-gets\n";
     }
     return text;
 }
@@ -80,9 +114,7 @@ std::string captureJson(const capture::CaptureSummary& summary,
     if (summary.notice) {
         json.add("notice", summary.notice->text.english());
     }
-    if (hasUdpMessages(summary.broadcasts)) {
-        json.addObject("broadcasts", broadcastsJson(summary.broadcasts));
-    }
+    addTrafficFields(json, summary.traffic);
     std::vector<JsonLine> members;
     for (const diagnosis::MemberStatus& node : status.members) {
         members.push_back(overheardNodeJson(node));
@@ -100,7 +132,7 @@ std::string captureText(const capture::CaptureSummary& summary,
            "\nGossip packets: " + std::to_string(summary.packetCount) + ", from " +
            base::formatTime(summary.from, base::TimeStyle::Zoned) + " to " +
            base::formatTime(summary.until, base::TimeStyle::Zoned) + "\n" +
-           formatBroadcasts(summary.broadcasts);
+           formatTraffic(summary.traffic, style);
 }
 
 }  // namespace swimscope::cli

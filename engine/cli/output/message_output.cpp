@@ -79,9 +79,8 @@ void addCopyFields(JsonLine& json, const events::MessageRecord& message) {
             .add("to", copy.to)
             .add("transport", copy.isTcp ? "tcp" : "udp");
     }
-    if (message.reach != events::MessageReach::NoKnownMiss) {
-        const bool isLost = message.reach == events::MessageReach::LostBroadcast;
-        json.add("reach", isLost ? "lostBroadcast" : "someNodes");
+    if (message.reach == events::MessageReach::SomeNodes) {
+        json.add("reach", "someNodes");
     }
     json.add("copyCount", std::uint64_t{message.copyCount})
         .add("senderCount", std::uint64_t{message.senderCount})

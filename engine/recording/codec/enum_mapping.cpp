@@ -238,8 +238,6 @@ std::optional<pb::MessageReach> toWire(events::MessageReach value) {
     switch (value) {
         case events::MessageReach::NoKnownMiss:
             return pb::MESSAGE_REACH_NO_KNOWN_MISS;
-        case events::MessageReach::LostBroadcast:
-            return pb::MESSAGE_REACH_LOST_BROADCAST;
         case events::MessageReach::SomeNodes:
             return pb::MESSAGE_REACH_SOME_NODES;
     }

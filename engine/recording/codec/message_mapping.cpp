@@ -132,6 +132,9 @@ void map(Mapper& mapper, pb::MessageRecord& pb, events::MessageRef& message) {
     PB_REPEATED(addressees, addressees);
     PB_FIELD(is_pending, isPending);
     PB_FIELD(error, error);
+    if (pb.reach() == pb::MESSAGE_REACH_LOST_BROADCAST) {
+        pb.set_reach(pb::MESSAGE_REACH_SOME_NODES);
+    }
     PB_FIELD(reach, reach);
     mapMessageEvidence(mapper, pb, value);
     message = std::move(record);

@@ -1,5 +1,6 @@
 #include "engine/session/host/peer_traffic.h"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <system_error>
@@ -61,6 +62,24 @@ PeerTraffic::~PeerTraffic() {
     }
 }
 
+void PeerTraffic::drain(PeerTraffic* successor) {
+    const std::lock_guard lock(m_mutex);
+    m_until = std::min<base::WallTime>(m_until, std::chrono::system_clock::now());
+    m_drainDeadline = std::chrono::steady_clock::now() + kCaptureDrainTime;
+    if (successor) {
+        const std::lock_guard successorLock(successor->m_mutex);
+        successor->m_from = m_until;
+        successor->m_frames = m_frames;
+        std::erase_if(successor->m_batch.payloads,
+                      [this](const Payload& payload) { return payload.header.time < m_until; });
+    }
+}
+
+void PeerTraffic::setFrameLog(std::shared_ptr<capture::FrameLog> frames) {
+    const std::lock_guard lock(m_mutex);
+    m_frames = std::move(frames);
+}
+
 void PeerTraffic::add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes) {
     handlePayload(
         {.time = std::chrono::system_clock::now(), .from = from, .to = to, .bytes = bytes});
@@ -83,6 +102,9 @@ void PeerTraffic::handleDropped(std::uint64_t count) {
 
 void PeerTraffic::handlePayload(const capture::TransportPayload& payload) {
     const std::lock_guard lock(m_mutex);
+    if (!covers(payload.time)) {
+        return;
+    }
     if (m_bytes >= kMaxPeerTrafficBytes) {
         ++m_batch.dropped;
         return;
@@ -92,10 +114,22 @@ void PeerTraffic::handlePayload(const capture::TransportPayload& payload) {
     m_batch.payloads.back().header.bytes = {};
 }
 
+void PeerTraffic::handleFrame(const capture::CapturedFrame& frame, const base::Endpoint& from,
+                              const base::Endpoint& to) {
+    const std::lock_guard lock(m_mutex);
+    if (m_frames && covers(frame.time)) {
+        m_frames->add(frame, from, to);
+    }
+}
+
 bool PeerTraffic::handleProgress(const capture::ReadProgress& progress) {
     const std::lock_guard lock(m_mutex);
     m_batch.lacksFragments = progress.lacksFragments;
-    return !m_isStopping;
+    // Frames arrive in order, so a later one shows that all earlier ones have been read.
+    const bool isDrained =
+        progress.time >= m_until ||
+        (progress.isWaiting && std::chrono::steady_clock::now() >= m_drainDeadline);
+    return !m_isStopping && !isDrained;
 }
 
 PeerTraffic::Batch PeerTraffic::take() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -10,6 +11,7 @@
 #include <thread>
 #include <vector>
 
+#include "engine/capture/pcap/frame_log.h"
 #include "engine/session/host/tcpdump.h"
 
 namespace swimscope::session {
@@ -47,8 +49,13 @@ public:
         std::vector<base::Endpoint> addresses);
     ~PeerTraffic() override;
 
-    /// Makes the reader end, without waiting for it. See Batch::end.
+    /// Makes the reader end at once, without waiting for it. See Batch::end.
     void stop() { m_isStopping = true; }
+    /// Makes the reader end after it has delivered all packets from before this call, and no later
+    /// one. `successor`, if given, delivers exactly the later ones and takes over the frame log.
+    void drain(PeerTraffic* successor = nullptr);
+    /// Sets the log for the frames that are read from then on.
+    void setFrameLog(std::shared_ptr<capture::FrameLog> frames);
 
     /// Appends a UDP packet with the current time.
     void add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes);
@@ -60,11 +67,22 @@ private:
     void handleStart() override;
     void handleDropped(std::uint64_t count) override;
     void handlePayload(const capture::TransportPayload& payload) override;
+    void handleFrame(const capture::CapturedFrame& frame, const base::Endpoint& from,
+                     const base::Endpoint& to) override;
     bool handleProgress(const capture::ReadProgress& progress) override;
+    /// Requires the mutex.
+    bool covers(base::WallTime time) const { return time >= m_from && time < m_until; }
 
     std::mutex m_mutex;
     Batch m_batch;
     std::size_t m_bytes = 0;
+    std::shared_ptr<capture::FrameLog> m_frames;
+    /// Packets outside this period are ignored.
+    base::WallTime m_from = base::WallTime::min();
+    base::WallTime m_until = base::WallTime::max();
+    /// When an idle reader stops waiting for a packet after `m_until`.
+    std::chrono::steady_clock::time_point m_drainDeadline =
+        std::chrono::steady_clock::time_point::max();
     std::atomic<bool> m_isStopping = false;
     std::thread m_reader;
 };

@@ -128,6 +128,11 @@ private:
         m_sink.handlePayload(payload);
     }
 
+    void handleFrame(const capture::CapturedFrame& frame, const base::Endpoint& from,
+                     const base::Endpoint& to) override {
+        m_sink.handleFrame(frame, from, to);
+    }
+
     bool handleProgress(const capture::ReadProgress& progress) override {
         readErrors({});
         if (!m_sink.handleProgress(progress)) {

@@ -16,9 +16,10 @@ public:
     virtual void handleDropped(std::uint64_t count) = 0;
 };
 
-/// Captures the traffic of 1 to kMaxCapturedNodes `addresses` with the helper in packaging/capture.
-/// The helper runs directly if the user may capture, and otherwise through pkexec. Blocks until
-/// `sink` stops the capture, or returns the reason for an earlier end with the next step.
+/// Captures the traffic of 1 to events::kMaxCapturedNodes `addresses` with the helper in
+/// packaging/capture. The helper runs directly if the user may capture, and otherwise through
+/// pkexec. Blocks until `sink` stops the capture, or returns the reason for an earlier end with the
+/// next step.
 base::Status runTcpdump(std::span<const base::Endpoint> addresses, TcpdumpSink& sink);
 
 }  // namespace swimscope::session

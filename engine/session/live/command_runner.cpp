@@ -706,7 +706,7 @@ base::Status CommandRunner::execute(const CaptureCommand& command) {
     if (command.isEnabled) {
         reportSuccess(base::phrase("Starting the capture"));
     } else {
-        reportSuccess(base::phrase("Stopped the capture"));
+        reportSuccess(base::phrase("Stopping the capture"));
     }
     return {};
 }

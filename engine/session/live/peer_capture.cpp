@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 #include "engine/capture/packet_description.h"
 #include "engine/capture/packet_kind.h"
@@ -42,7 +43,7 @@ bool isDeadOrLeftMember(const diagnosis::MemberStatus& member) {
 
 void PeerCapture::startFromContext() {
     if (m_config.context.peerTraffic && m_config.context.packets) {
-        m_traffic = m_config.context.peerTraffic;
+        setTraffic(m_config.context.peerTraffic);
         beginPaths();
     }
 }
@@ -55,7 +56,7 @@ base::Status PeerCapture::start() {
         return base::Error{base::phrase("Cannot start a capture in this session")};
     }
     if (m_traffic) {
-        return {};
+        return extend();
     }
     std::set<base::Endpoint> filter = selectAddresses();
     if (filter.empty()) {
@@ -66,14 +67,57 @@ base::Status PeerCapture::start() {
     if (!traffic) {
         return traffic.failure();
     }
-    m_traffic = *std::move(traffic);
-    m_facts = {.filter = std::move(filter)};
-    m_statusTime.reset();
-    m_outbox.messages().broadcasts().restart();
-    m_state = {.kind = Kind::Starting,
-               .canStop = true,
-               .broadcasts = m_outbox.messages().broadcasts().result()};
+    m_facts = {.filter = std::move(filter), .droppedCount = m_facts.droppedCount};
+    setTraffic(*std::move(traffic));
+    m_outbox.messages().meter().restart();
+    m_state = {.kind = Kind::Starting, .canStop = true};
     return {};
+}
+
+void PeerCapture::setTraffic(std::shared_ptr<PeerTraffic> traffic) {
+    const std::shared_ptr<capture::PacketQueue>& packets = m_config.context.packets;
+    m_traffic = std::move(traffic);
+    m_traffic->setFrameLog({packets, &packets->frames()});
+    m_statusTime.reset();
+}
+
+base::Status PeerCapture::extend() {
+    if (m_state.kind == Kind::Stopping) {
+        return base::Error{base::phrase("Cannot start a capture: the last one is still stopping")};
+    }
+    std::set<base::Endpoint> filter = selectAddresses();
+    if (m_state.kind != Kind::Running || m_successor || m_state.uncoveredNodes.empty()) {
+        return {};
+    }
+    auto traffic = m_environment.startCapture({filter.begin(), filter.end()});
+    if (!traffic) {
+        return traffic.failure();
+    }
+    m_successor = {*std::move(traffic), std::move(filter)};
+    m_state.error = {};
+    return {};
+}
+
+void PeerCapture::awaitSuccessor() {
+    if (!m_successor || m_successor->hasTakenOver) {
+        return;
+    }
+    const PeerTraffic::Batch batch = m_successor->traffic->take();
+    if (batch.end) {
+        m_state.error = *batch.end ? base::Phrase() : batch.end->error().phrase();
+        discardSuccessor();
+    } else if (!batch.isStarting) {
+        m_traffic->drain(m_successor->traffic.get());
+        m_successor->hasTakenOver = true;
+    }
+}
+
+void PeerCapture::discardSuccessor() {
+    if (m_successor) {
+        m_successor->traffic->stop();
+        m_stopping.push_back(m_successor->traffic);
+        m_successor.reset();
+    }
 }
 
 base::Status PeerCapture::stop(base::Instant now) {
@@ -84,11 +128,23 @@ base::Status PeerCapture::stop(base::Instant now) {
         return base::Error{base::phrase("Cannot stop a capture that the session has not started")};
     }
     takeTraffic(now);
-    endCapture(now, {});
+    if (!isRunning()) {
+        endCapture(now, {});
+        return {};
+    }
+    if (m_successor && m_successor->hasTakenOver) {
+        m_successor->traffic->drain();
+    } else {
+        discardSuccessor();
+        m_traffic->drain();
+    }
+    m_state.kind = Kind::Stopping;
+    reportState(now);
     return {};
 }
 
 void PeerCapture::finish() {
+    discardSuccessor();
     if (m_state.canStop) {
         m_traffic->stop();
     }
@@ -102,7 +158,7 @@ std::set<base::Endpoint> PeerCapture::selectAddresses() const {
             const base::Endpoint address = findCapturedAddress(member);
             const bool isValid = (address.ip.isV4() || address.ip.isV6()) && address.port != 0;
             if (isValid && isDeadOrLeftMember(member) != isLive &&
-                addresses.size() < kMaxCapturedNodes) {
+                addresses.size() < events::kMaxCapturedNodes) {
                 addresses.insert(address);
             }
         }
@@ -132,6 +188,7 @@ void PeerCapture::endPaths(base::Instant now) {
 }
 
 void PeerCapture::endCapture(base::Instant now, base::Phrase error) {
+    discardSuccessor();
     if (m_state.canStop) {
         m_traffic->stop();
         m_stopping.push_back(m_traffic);
@@ -139,7 +196,7 @@ void PeerCapture::endCapture(base::Instant now, base::Phrase error) {
     m_traffic.reset();
     // The local node's packets are more recent than the last ones of the capture.
     if (m_modes.localNode()) {
-        m_outbox.messages().broadcasts().addGap();
+        m_outbox.messages().meter().addGap();
     }
     m_state.kind = Kind::Off;
     m_state.canStop = false;
@@ -149,6 +206,14 @@ void PeerCapture::endCapture(base::Instant now, base::Phrase error) {
 }
 
 void PeerCapture::handleEnd(base::Instant now) {
+    if (m_successor && m_successor->hasTakenOver) {
+        m_facts.filter = std::move(m_successor->filter);
+        m_facts.end.reset();
+        setTraffic(std::move(m_successor->traffic));
+        m_successor.reset();
+        updateNodes();
+        return;
+    }
     const base::Status& end = *m_facts.end;
     if (m_state.canStop) {
         endCapture(now, end ? base::Phrase() : end.error().phrase());
@@ -187,9 +252,14 @@ void PeerCapture::reportState(base::Instant now) {
     if (!isPipe) {
         m_state.droppedCount = m_facts.droppedCount;
     }
-    m_state.broadcasts = m_outbox.messages().broadcasts().result();
-    const bool isDue = now >= m_nextReport || m_state.kind != m_reportedState.kind ||
-                       m_state.uncoveredNodes != m_reportedState.uncoveredNodes;
+    if (!m_config.settings.isDemo()) {
+        m_state.traffic = m_outbox.messages().meter().summary();
+    }
+    m_state.isExtending = m_successor.has_value();
+    const bool hasOtherCoverage = m_state.isExtending != m_reportedState.isExtending ||
+                                  m_state.uncoveredNodes != m_reportedState.uncoveredNodes;
+    const bool isDue =
+        now >= m_nextReport || m_state.kind != m_reportedState.kind || hasOtherCoverage;
     if (m_state != m_reportedState && (isDue || !isRunning())) {
         m_nextReport = now + kCaptureReportInterval;
         m_reportedState = m_state;
@@ -199,7 +269,7 @@ void PeerCapture::reportState(base::Instant now) {
 
 void PeerCapture::addGap() {
     m_facts.hasGaps = true;
-    m_outbox.messages().broadcasts().addGap();
+    m_outbox.messages().meter().addGap();
 }
 
 void PeerCapture::addOwnConnection(base::Instant now, const base::Endpoint& source) {
@@ -222,7 +292,7 @@ bool PeerCapture::inspectOwnPacket(base::Instant now, capture::Packet& packet) {
     if (packet.isOutgoing() && packet.isMeasurement) {
         recordLinkTest(packet);
     }
-    // The probes of the poller would make it a node of the broadcast check.
+    // The probes of the poller would make it a node of the traffic summary.
     if (m_modes.localNode() ||
         (packet.isOutgoing() && !capture::listUserPayloads(packet).empty())) {
         m_outbox.messages().addPacket(now, packet);
@@ -260,6 +330,8 @@ void PeerCapture::updateNodes() {
             liveNodes.emplace_back(member.name());
         }
     }
+    m_config.context.packets->frames().setNodes(m_names | std::views::keys |
+                                                std::ranges::to<std::set<base::Endpoint>>());
     m_state.uncoveredNodes = listUncoveredNodes();
     std::ranges::sort(liveNodes);
     if (liveNodes != *m_currentLiveNodes) {
@@ -306,7 +378,7 @@ void PeerCapture::takeTraffic(base::Instant now) {
         addGap();
     }
     if (!m_state.uncoveredNodes.empty()) {
-        m_outbox.messages().broadcasts().addGap();
+        m_outbox.messages().meter().addGap();
     }
     m_facts.end = std::move(batch.end);
 }
@@ -318,7 +390,9 @@ void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload&
         return;
     }
     if (payload.cutAt) {
-        addGap();
+        m_facts.hasGaps = true;
+        m_outbox.messages().meter().countCutPacket(payload.kind !=
+                                                   capture::TransportPayload::Kind::Udp);
         return;
     }
     capture::GossipDecoder::Result result = m_decoder.decode(payload);
@@ -329,7 +403,7 @@ void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload&
     m_facts.hasPeerPackets = true;
     m_facts.commonHosts.add(packet.from.ip, packet.to.ip);
     if (result.verdict == Verdict::Undecryptable) {
-        addGap();
+        m_facts.hasGaps = true;
     }
     if (packet.isTcp) {
         const bool isRequest = payload.kind == capture::TransportPayload::Kind::TcpRequest;
@@ -344,6 +418,7 @@ void PeerCapture::addPayload(base::Instant now, const capture::TransportPayload&
         m_outbox.tagger().tag(now, packet);
         m_outbox.messages().addPacket(now, packet);
     }
+    m_outbox.messages().countIfRejected(packet);
     capture::PacketQueue& queue = *m_config.context.packets;
     // The packet is already decoded, so the rate limit of the queue would save no time.
     if (queue.isEnabled()) {
@@ -400,6 +475,7 @@ void PeerCapture::expire(base::Instant now) {
     m_nextUpdate = now + kPeerTrafficInterval;
     std::erase_if(m_stopping, [](const auto& traffic) { return traffic->take().end.has_value(); });
     if (m_traffic) {
+        awaitSuccessor();
         takeTraffic(now);
     }
     if (m_traffic && m_facts.end) {

@@ -26,8 +26,7 @@ namespace swimscope::session {
 ///  - A packet that is read from a pipe is ignored unless its source or destination is a listed
 ///    node, because other clusters can use the same port.
 ///  - The poller is not a member, so a message that it receives is not part of a path. In Join
-///  mode,
-///    it forwards the message to the local node, which then counts as the recipient.
+///    mode, it forwards the message to the local node, which then counts as the recipient.
 ///
 /// Use only on the engine thread.
 class PeerCapture {
@@ -44,14 +43,17 @@ public:
 
     /// Starts to read SessionContext::peerTraffic, if that is set.
     void startFromContext();
-    /// Starts tcpdump for the listed nodes. If tcpdump fails later, events::CaptureState has the
-    /// error.
+    /// Starts tcpdump for the listed nodes, or extends a running capture to them without a gap. If
+    /// tcpdump fails later, events::CaptureState has the error.
     base::Status start();
-    /// Ends the capture that start() has begun, if there is one. Does not wait for tcpdump.
+    /// Ends the capture that start() has begun, if there is one, once its packets have arrived.
+    /// Does not block.
     base::Status stop(base::Instant now);
     /// Makes tcpdump exit while the session ends, so that the destructor need not wait for it.
     void finish();
-    bool isRunning() const { return m_state.kind == Kind::Running; }
+    bool isRunning() const {
+        return m_state.kind == Kind::Running || m_state.kind == Kind::Stopping;
+    }
 
     /// Tags a packet of the session; see capture::Tap::Sources::inspect. Requires isRunning().
     bool inspectOwnPacket(base::Instant now, capture::Packet& packet);
@@ -78,7 +80,19 @@ private:
         std::optional<base::Status> end{};
     };
 
+    /// A tcpdump with a wider filter, which replaces the running one.
+    struct Successor {
+        std::shared_ptr<PeerTraffic> traffic;
+        std::set<base::Endpoint> filter;
+        /// True once it has started, so that the running one only drains.
+        bool hasTakenOver = false;
+    };
+
     std::set<base::Endpoint> selectAddresses() const;
+    void setTraffic(std::shared_ptr<PeerTraffic> traffic);
+    base::Status extend();
+    void awaitSuccessor();
+    void discardSuccessor();
     void beginPaths();
     /// Closes the records with a path, unless a message of the session is pending.
     void endPaths(base::Instant now);
@@ -128,6 +142,7 @@ private:
 
     /// Null while the state is Off.
     std::shared_ptr<PeerTraffic> m_traffic;
+    std::optional<Successor> m_successor;
     /// Stopped captures whose destructor would still block.
     std::vector<std::shared_ptr<PeerTraffic>> m_stopping;
     Facts m_facts;

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "gui/app/controllers/join_prompt.h"
+#include "gui/app/controllers/save_capture.h"
 #include "gui/app/platform/capture_scope.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -32,6 +33,7 @@ LiveCaptureController::LiveCaptureController(SessionBridge& bridge, WindowMenus&
       m_action(menus.add(WindowMenus::Section::Mode, {"actionCapture", tr("&Capture messages")},
                          [this] { toggle(); })),
       m_banner(widgets.addBanner(QStringLiteral("liveCaptureBanner"))),
+      m_extend(m_banner->addButton("liveCaptureExtend", tr("Extend capture"))),
       m_state(makeLabel(&window, QStringLiteral("liveCaptureState"), FontRole::Small)),
       m_stop(makeWidget<QToolButton>(&window, QStringLiteral("liveCaptureStop"))),
       m_networks(platform::listLocalNetworks()) {
@@ -46,7 +48,9 @@ LiveCaptureController::LiveCaptureController(SessionBridge& bridge, WindowMenus&
     widgets.pages->messages().setCaptureAction(*m_action);
     widgets.pages->overview().setCaptureAction(*m_action);
     joinPrompt.setCaptureAction(*m_action);
+    addSaveAction(menus, widgets);
 
+    connect(m_extend, &QAction::triggered, this, [this] { request(/*isEnabled=*/true); });
     connect(m_stop, &QToolButton::clicked, m_action, &QAction::trigger);
     connect(&bridge.status(), &SessionStatus::changed, this, &LiveCaptureController::refresh);
     connect(&bridge, &SessionBridge::stopped, this, &LiveCaptureController::refresh);
@@ -67,6 +71,21 @@ LiveCaptureController::LiveCaptureController(SessionBridge& bridge, WindowMenus&
     refresh();
 }
 
+void LiveCaptureController::addSaveAction(WindowMenus& menus, const WindowWidgets& widgets) {
+    QAction* save = menus.add(
+        WindowMenus::Section::ExportHistory, {"actionSaveCapture", tr("&Save capture…")},
+        [this, status = widgets.status] {
+            saveCapture(m_window, *status, m_bridge.frames()->copy(),
+                        m_bridge.status().capture().droppedCount.value_or(0));
+        },
+        [this] {
+            const capture::FrameLog* frames = m_bridge.frames();
+            return reasonIf(frames == nullptr || frames->isEmpty(),
+                            tr("Available after Capture messages has captured packets"));
+        });
+    widgets.pages->overview().setSaveCaptureAction(*save);
+}
+
 bool LiveCaptureController::isActive() const {
     return m_bridge.isRunning() && !m_bridge.status().isDemo() &&
            m_bridge.status().capture().kind != events::CaptureState::Kind::Off;
@@ -75,7 +94,8 @@ bool LiveCaptureController::isActive() const {
 QString LiveCaptureController::findDisabledReason() const {
     const SessionStatus& status = m_bridge.status();
     if (isActive() && status.capture().canStop) {
-        return {};
+        return reasonIf(status.capture().kind == events::CaptureState::Kind::Stopping,
+                        describeState());
     }
     return firstReason(
         {status.commandBlockReason(), reasonIf(!m_bridge.isRunning(), tr("Not connected")),
@@ -103,6 +123,10 @@ QString LiveCaptureController::describeScope() const {
     if (m_capturableCount == 0) {
         return tr("A capture on a node's host shows its messages without joining.");
     }
+    if (exceedsNodeLimit()) {
+        return tr("A capture on this host shows the messages of at most %1 nodes without joining.")
+            .arg(events::kMaxCapturedNodes);
+    }
     if (m_capturableCount == std::ssize(m_nodes)) {
         return tr("A capture on this host shows the messages of all nodes without joining.");
     }
@@ -114,13 +138,16 @@ void LiveCaptureController::toggle() {
     const bool isStart = !isActive();
     // Also resets the check mark, which follows the session and not the click.
     updateNodes();
-    if (isStart && !confirmScope()) {
-        return;
+    if (!isStart || confirmScope()) {
+        request(isStart);
     }
+}
+
+void LiveCaptureController::request(bool isEnabled) {
     m_refusal.clear();
     // A dismissed error must appear again if the next attempt fails in the same way.
     m_banner->setMessage({});
-    m_lastCommand = m_bridge.submit(session::CaptureCommand{.isEnabled = isStart});
+    m_lastCommand = m_bridge.submit(session::CaptureCommand{.isEnabled = isEnabled});
 }
 
 bool LiveCaptureController::confirmScope() {
@@ -138,8 +165,8 @@ bool LiveCaptureController::confirmScope() {
         .title = tr("Capture messages"),
         .message = tr("Capture only this host's traffic?"),
         .detail = tr("Swimscope found %1 of %2 nodes on this host or in its containers. The "
-                     "capture lacks the messages between other hosts, so it may be unable to "
-                     "check broadcasts.")
+                     "capture lacks the messages between other hosts, so it cannot show to how "
+                     "many nodes a message was sent.")
                       .arg(TextFormat::number(m_capturableCount),
                            TextFormat::number(std::ssize(m_nodes))),
         .confirmLabel = tr("Capture messages"),
@@ -171,6 +198,9 @@ QString LiveCaptureController::describeState() const {
     if (capture.kind == events::CaptureState::Kind::Starting) {
         return tr("Starting the capture…");
     }
+    if (capture.kind == events::CaptureState::Kind::Stopping) {
+        return tr("Stopping the capture…");
+    }
     if (!capture.droppedCount) {
         return tr("Capturing");
     }
@@ -193,7 +223,10 @@ Banner::Message LiveCaptureController::describeProblem() const {
                               ? tr("%1 nodes").arg(TextFormat::number(names.size()))
                               : TextFormat::joinList(names);
     return {.severity = Banner::Severity::Warning,
-            .text = tr("The capture does not cover %1. Stop it and start it again.").arg(nodes),
+            .text = exceedsNodeLimit()
+                        ? tr("A capture covers at most %1 nodes, so this one does not cover %2.")
+                              .arg(QString::number(events::kMaxCapturedNodes), nodes)
+                        : tr("The capture does not cover %1.").arg(nodes),
             .isDismissible = true};
 }
 
@@ -207,6 +240,9 @@ void LiveCaptureController::refresh() {
                                              : tr("The number of dropped packets is unknown"));
     setStyleProperty(*m_state, "tone", QLatin1String(capture.droppedCount > 0u ? "warning" : ""));
     m_stop->setVisible(isActive() && m_action->isEnabled());
+    const bool isRunning = capture.kind == events::CaptureState::Kind::Running;
+    m_extend->setVisible(isRunning && !capture.uncoveredNodes.empty() && !exceedsNodeLimit());
+    setDisabledReason(*m_extend, reasonIf(capture.isExtending, tr("Starting the capture…")));
     m_banner->setMessage(describeProblem());
 }
 

@@ -3,6 +3,7 @@
 #include <QObject>
 #include <vector>
 
+#include "engine/events/capture_state.h"
 #include "engine/events/feed.h"
 #include "engine/platform/local_networks.h"
 #include "gui/widgets/banner.h"
@@ -19,8 +20,8 @@ class SessionBridge;
 class WindowMenus;
 class WindowWidgets;
 
-/// Owns the Capture messages action, which starts and stops a capture in the running session. Shows
-/// the capture in the status bar, and its error or the nodes that it does not cover in a banner.
+/// Owns the actions that start, stop, extend and save a capture in the running session. Shows the
+/// capture in the status bar, and its error or the nodes that it does not cover in a banner.
 ///
 /// One click starts a capture that sees all nodes. If it sees only some, a dialog says so first. If
 /// it sees none, the dialog has the command for a node's host instead.
@@ -36,7 +37,10 @@ private:
     QString findDisabledReason() const;
     void updateNodes();
     QString describeScope() const;
+    void addSaveAction(WindowMenus& menus, const WindowWidgets& widgets);
     void toggle();
+    void request(bool isEnabled);
+    bool exceedsNodeLimit() const { return m_nodes.size() > events::kMaxCapturedNodes; }
     bool confirmScope();
     void offerCommand();
     QString describeState() const;
@@ -47,6 +51,7 @@ private:
     QMainWindow& m_window;
     QAction* m_action;
     Banner* m_banner;
+    QAction* m_extend;
     QLabel* m_state;
     QToolButton* m_stop;
     platform::AddressChangeMonitor m_addressChanges;

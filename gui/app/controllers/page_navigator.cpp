@@ -129,9 +129,9 @@ void PageNavigator::connectPages() {
     connect(&pages, &SessionPages::findingRequested, this, &PageNavigator::showFinding);
     connect(&pages, &SessionPages::incidentListRequested, this, [this] { showTab(Tab::Timeline); });
     connect(&pages.overview(), &OverviewView::messagesRequested, this,
-            [this](events::MessageReach reach) {
+            [this](const events::TrafficRow& row) {
                 showTab(Tab::Cluster);
-                m_widgets.pages->messages().showMessages(reach);
+                m_widgets.pages->messages().showMessages(row);
             });
     connect(&pages.nodes(), &NodesPane::detailsRequested, this, &PageNavigator::showDetails);
     connect(&pages.nodes(), &NodesPane::memberViewRequested, this,

@@ -20,7 +20,7 @@ class HelpWindow final : public QDialog {
 
 public:
     /// Additional topics, numbered after the values of Tab.
-    enum Topic { StartPage = kTabs.size(), Connecting, Confirmations, Demo, Lab };
+    enum Topic { StartPage = kTabs.size(), Connecting, Confirmations, Demo, Lab, Broadcasts };
 
     explicit HelpWindow(QWidget* parent);
     /// Returns the help window of `window`, creating it on first use.

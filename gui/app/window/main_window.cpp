@@ -38,6 +38,7 @@
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/new_cluster_dialog.h"
 #include "gui/pages/connect/welcome_page.h"
+#include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/mode_switch.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
@@ -300,6 +301,8 @@ void MainWindow::addHelpActions() {
     };
     m_menus.add(section, {"actionHelp", tr("Swimscope &help"), "F1", "help"},
                 [this, page] { HelpWindow::forWindow(*this).showPage(page()); });
+    connect(&m_widgets.pages->overview(), &OverviewView::broadcastHelpRequested, this,
+            [this] { HelpWindow::forWindow(*this).showPage(HelpWindow::Broadcasts); });
     new DialogHelpFilter(page, this);
     m_menus.add(section, {"actionShortcuts", tr("&Keyboard shortcuts"), "Ctrl+?"},
                 [this] { showShortcuts(m_menus, this); });

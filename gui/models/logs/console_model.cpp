@@ -72,15 +72,6 @@ base::Endpoint findAddress(const diagnosis::ClusterStatus* status, const std::st
     return member ? member->address() : base::Endpoint();
 }
 
-events::MessageRef limitPayload(const events::MessageRef& message) {
-    if (message->payload->size() <= ConsoleModel::kMaxPayloadBytes) {
-        return message;
-    }
-    auto truncated = std::make_shared<events::MessageRecord>(*message);
-    truncated->truncatePayload(ConsoleModel::kMaxPayloadBytes);
-    return truncated;
-}
-
 }  // namespace
 
 int ConsoleModel::rowCount(const QModelIndex& parent) const {
@@ -234,6 +225,7 @@ void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
     announceMessages(added);
     discardOldest(m_entries, kMaxEntries, kMaxEntryBytes);
     discardOldest(m_routine, kMaxRoutineEntries, kMaxEntryBytes);
+    shortenOldPayloads();
     discardOldest(m_messages, kMaxMessages, kMaxMessageBytes);
     if (hasMessages) {
         Q_EMIT messagesChanged();
@@ -267,19 +259,45 @@ void ConsoleModel::addEntry(const events::FeedRecord& record, Lines& added) {
 }
 
 void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added, Lines& updated) {
-    events::MessageRef latest = limitPayload(std::get<events::MessageRef>(record.value));
+    const auto& latest = std::get<events::MessageRef>(record.value);
     Line*& line = m_messageLines[latest->id];
     if (line == nullptr) {
         line = &append(m_messages, record, ConsoleRow(latest), latest->memoryUsage());
         added.push_back(line);
         return;
     }
-    latest = events::keepLongerPayload(latest, *line->content.message());
-    const std::size_t bytes = latest->memoryUsage();
-    m_messages.bytes = m_messages.bytes - line->bytes + bytes;
-    line->bytes = bytes;
-    line->content = ConsoleRow(latest);
+    replaceMessage(*line, events::keepLongerPayload(latest, *line->content.message()));
     updated.push_back(line);
+}
+
+void ConsoleModel::replaceMessage(Line& line, const events::MessageRef& message) {
+    const std::size_t bytes = message->memoryUsage();
+    m_messages.bytes = m_messages.bytes - line.bytes + bytes;
+    line.bytes = bytes;
+    line.content = ConsoleRow(message);
+}
+
+void ConsoleModel::shortenOldPayloads() {
+    for (Line& line : m_messages.lines) {
+        if (m_messages.bytes <= kMaxMessageBytes) {
+            return;
+        }
+        if (line.bytes > kMaxPayloadBytes &&
+            line.content.message()->payload->size() > kMaxPayloadBytes) {
+            auto shortened = std::make_shared<events::MessageRecord>(*line.content.message());
+            shortened->truncatePayload(kMaxPayloadBytes);
+            replaceMessage(line, shortened);
+            updateRow(line);
+        }
+    }
+}
+
+std::vector<events::MessageRef> ConsoleModel::listMessages() const {
+    std::vector<events::MessageRef> messages;
+    for (const Line& line : m_messages.lines) {
+        messages.push_back(line.content.message());
+    }
+    return messages;
 }
 
 void ConsoleModel::setHistory(const events::JournalHistory& history) {

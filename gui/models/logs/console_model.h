@@ -30,7 +30,7 @@ public:
     static constexpr int kMaxMessages = 20'000;
     static constexpr std::size_t kMaxEntryBytes = 128u << 20;
     static constexpr std::size_t kMaxMessageBytes = 64u << 20;
-    /// Longer payloads are truncated.
+    /// Before kMaxMessageBytes discards a message, the oldest longer payloads are cut to this size.
     static constexpr std::size_t kMaxPayloadBytes = 256 << 10;
 
     using KeyedModel::KeyedModel;
@@ -67,6 +67,7 @@ public:
 
     /// Includes the hidden rows.
     int totalCount() const;
+    std::vector<events::MessageRef> listMessages() const;
     bool hasMessages() const { return !m_messages.lines.empty(); }
     /// Returns the number of rows that newer ones have displaced, without routine entries.
     std::uint64_t discardedCount() const { return m_entries.discarded + m_messages.discarded; }
@@ -109,6 +110,8 @@ private:
     void storeMessage(const events::FeedRecord& record, Lines& added, Lines& updated);
     void setHistory(const events::JournalHistory& history);
     void announceMessages(const Lines& added);
+    void replaceMessage(Line& line, const events::MessageRef& message);
+    void shortenOldPayloads();
     void discardOldest(Log& log, int maxLines, std::size_t maxBytes);
 
     bool matchesAddress(const ConsoleRow& row, const FilterTerm& term) const;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/app_protocols/payload/payload.h"
+#include "engine/events/traffic_summary.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"
@@ -69,14 +70,18 @@ QString formatMessageNode(const events::MessageRecord& message) {
     return nameMessageSender(message).value(0, TextFormat::placeholder());
 }
 
-QStringList nameMessageReach(events::MessageReach reach) {
-    switch (reach) {
-        case events::MessageReach::LostBroadcast:
-            return {QStringLiteral("lost")};
-        case events::MessageReach::SomeNodes:
-            return {QStringLiteral("some")};
-        case events::MessageReach::NoKnownMiss:
-            break;
+/// Returns nothing unless the capture shows to how many nodes the message was sent.
+QStringList nameMessageReach(const events::MessageRecord& message) {
+    const events::RecipientCounts& counts = message.counts;
+    const auto share =
+        QString::fromStdString(events::SentShare{counts.sent, counts.total()}.toString());
+    if (message.reach == events::MessageReach::SomeNodes) {
+        return {QStringLiteral("some"), share};
+    }
+    const bool isPeerGossip =
+        !message.isOutgoing() && message.delivery != events::Delivery::Reliable;
+    if (isPeerGossip && counts.sent > 0 && counts.sent == counts.total()) {
+        return {QStringLiteral("all"), share};
     }
     return {};
 }
@@ -197,8 +202,9 @@ FilterFields ConsoleRow::filterFields() {
              {QStringLiteral("in"), QStringLiteral("out"), QStringLiteral("peers")}},
             {ReachField,
              QStringLiteral("reach"),
-             FilterField::Keyword,
-             {QStringLiteral("lost"), QStringLiteral("some")}}};
+             FilterField::Text,
+             {QStringLiteral("all"), QStringLiteral("some")}},
+            {TrafficKindField, QStringLiteral("kind")}};
 }
 
 QStringList ConsoleRow::listFieldValues(int field) const {
@@ -231,7 +237,12 @@ QStringList ConsoleRow::listFieldValues(int field) const {
         case DirectionField:
             return {QLatin1String(events::messageDirectionName(shown->direction))};
         case ReachField:
-            return nameMessageReach(shown->reach);
+            return nameMessageReach(*shown);
+        case TrafficKindField:
+            if (!m_trafficKind) {
+                m_trafficKind = QString::fromStdString(events::classifyMessage(*shown).id);
+            }
+            return {*m_trafficKind};
         default:
             return {text(field)};
     }

@@ -48,7 +48,7 @@ public:
 
 private:
     /// The filter fields that only messages have.
-    enum Field { FromField = ColumnCount, ToField, DirectionField, ReachField };
+    enum Field { FromField = ColumnCount, ToField, DirectionField, ReachField, TrafficKindField };
 
     QString formatEntry(const events::JournalEntry& shown, int column) const;
     QString formatMessage(const events::MessageRecord& shown, int column) const;
@@ -59,6 +59,7 @@ private:
     mutable std::array<QString, ColumnCount> m_texts;
     /// The start of the payload with its fields decoded. Set by the first search.
     mutable std::optional<QString> m_decodedPayload;
+    mutable std::optional<QString> m_trafficKind;
 };
 
 /// Returns the origin of a peer's message if that is the name of a node.

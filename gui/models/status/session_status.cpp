@@ -147,9 +147,9 @@ void SessionStatus::setStarting(const ConnectionSettings& settings) {
     Q_EMIT changed();
 }
 
-void SessionStatus::setBroadcasts(const events::BroadcastResult& broadcasts) {
-    if (m_capture.broadcasts != broadcasts) {
-        m_capture.broadcasts = broadcasts;
+void SessionStatus::setTraffic(const events::TrafficSummary& traffic) {
+    if (m_capture.traffic != traffic) {
+        m_capture.traffic = traffic;
         Q_EMIT changed();
     }
 }

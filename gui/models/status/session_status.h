@@ -101,8 +101,8 @@ public:
     SessionClock& clock() { return m_clock; }
 
     void setStarting(const ConnectionSettings& settings);
-    /// Sets the result of a capture file, which has no session to report it.
-    void setBroadcasts(const events::BroadcastResult& broadcasts);
+    /// Sets the summary of a capture file, which has no session to report it.
+    void setTraffic(const events::TrafficSummary& traffic);
     void setLeaving();
     void setEnded(const QString& reason);
     void apply(const std::vector<events::FeedRecord>& reports);

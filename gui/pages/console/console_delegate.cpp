@@ -123,10 +123,7 @@ QRect paintConsoleCall(QPainter& painter, const QRect& rect, const QString& call
 }
 
 QColor findResultColor(const events::MessageRecord& message) {
-    if (message.hasFailed()) {
-        return theme().error;
-    }
-    return message.reach == events::MessageReach::LostBroadcast ? theme().warning : theme().text2;
+    return message.hasFailed() ? theme().error : theme().text2;
 }
 
 void paintConsoleDetails(QPainter& painter, QRect rest, const ConsoleRow& row,

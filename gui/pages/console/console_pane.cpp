@@ -236,10 +236,16 @@ void ConsolePane::setCaptureAction(QAction& action) {
     connect(&action, &QAction::changed, this, &ConsolePane::refresh);
 }
 
-void ConsolePane::showMessages(events::MessageReach reach) {
+void ConsolePane::showMessages(const events::TrafficRow& row) {
+    QString filter = makeFilterTerm(QStringLiteral("kind"), QStringLiteral(":"),
+                                    QString::fromStdString(row.kindId));
+    if (row.share) {
+        filter =
+            appendFilterTerm(filter, makeFilterTerm(QStringLiteral("reach"), QStringLiteral(":"),
+                                                    QString::fromStdString(row.share->toString())));
+    }
     m_showMessages->setChecked(true);
-    m_filter->setText(
-        QLatin1String(reach == events::MessageReach::LostBroadcast ? "reach:lost" : "reach:some"));
+    m_filter->setText(filter);
 }
 
 void ConsolePane::followNewRows() {

@@ -5,6 +5,7 @@
 #include "engine/events/capabilities.h"
 #include "engine/events/journal_entry.h"
 #include "engine/events/message_record.h"
+#include "engine/events/traffic_summary.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/table_page.h"
 
@@ -50,8 +51,8 @@ public:
     void setSendContext(const events::SendContext& context);
     /// Sets the action that starts a capture. The pane offers it until the first message arrives.
     void setCaptureAction(QAction& action);
-    /// Filters the list to the messages with `reach`, which must not be NoKnownMiss.
-    void showMessages(events::MessageReach reach);
+    /// Filters the list to the messages that a row of the capture's summary counts.
+    void showMessages(const events::TrafficRow& row);
 
     ExportTable exportRows(RowScope which) const override;
     /// Unlike an export, the text contains the payload of a message in the payload notation.

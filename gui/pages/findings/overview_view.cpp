@@ -10,13 +10,13 @@
 #include <algorithm>
 #include <numeric>
 
-#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/findings/list_section.h"
+#include "gui/pages/findings/traffic_table.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
@@ -53,31 +53,6 @@ ListSection::Item makeCheckItem(const diagnosis::Check& check) {
     return makeCheckItem(check.state, text.section(colon, 0, 0), text.section(colon, 1));
 }
 
-ListSection::Item makeBroadcastItem(const events::CaptureState& capture) {
-    const events::BroadcastSummary summary =
-        events::describeBroadcasts(capture.broadcasts, capture.droppedCount);
-    QStringList details;
-    for (const base::Phrase& detail : summary.details) {
-        details << OverviewView::tr("%1.").arg(translatePhrase(detail));
-    }
-    ListSection::Item item =
-        makeCheckItem(summary.state, translatePhrase(summary.title), details.join(u' '));
-    if (capture.broadcasts.lostCount > 0) {
-        item.glyph = Glyph::Warning;
-        item.glyphName = OverviewView::tr("Lost broadcasts");
-    }
-    return item;
-}
-
-/// Returns the kind of the missed messages that the title of the result counts.
-events::MessageReach findCountedReach(const events::BroadcastResult& result) {
-    if (result.lostCount > 0) {
-        return events::MessageReach::LostBroadcast;
-    }
-    const bool hasOnlyPartial = result.partialCount > 0 && result.completeCount == 0;
-    return hasOnlyPartial ? events::MessageReach::SomeNodes : events::MessageReach::NoKnownMiss;
-}
-
 }  // namespace
 
 OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& session,
@@ -108,13 +83,10 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
             [this] { QGuiApplication::clipboard()->setText(m_session.address()); });
     m_pools = new ListSection(body, QStringLiteral("overviewPools"), tr("Gossip pools"));
     m_checks = new ListSection(body, QStringLiteral("overviewChecks"), tr("Checks"));
-    m_showLost = makeButton(body, QStringLiteral("overviewLost"), "link");
-    m_showLost->setText(tr("Show these messages"));
-    connect(m_showLost, &QPushButton::clicked, this,
-            [this] { Q_EMIT messagesRequested(findCountedReach(m_session.capture().broadcasts)); });
+    m_traffic = makeTrafficSection(body);
     m_capture = new CaptureOffer(body, QStringLiteral("overviewCapture"), QBoxLayout::TopToBottom);
-    QLayout* broadcasts = makeColumnLayout(nullptr, {{m_showLost, 0, Qt::AlignLeft}, m_capture},
-                                           {.margins = {kCheckIndent, 0, 0, 0}, .spacing = 4});
+    QLayout* broadcasts =
+        makeColumnLayout(nullptr, {m_capture}, {.margins = {kCheckIndent, 0, 0, 0}, .spacing = 4});
     QLayout* address =
         makeRowLayout(nullptr, {{m_address, 1}, {m_copy, 0, Qt::AlignBottom}}, {.spacing = 8});
     makeColumnLayout(body,
@@ -126,6 +98,7 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
                       {m_more, 0, Qt::AlignLeft},
                       address,
                       m_pools,
+                      m_traffic,
                       m_checks,
                       broadcasts,
                       Stretch{}},
@@ -198,6 +171,7 @@ void OverviewView::refresh() {
     showIncidents();
     showJoinAddress();
     showChecks();
+    showTraffic();
 }
 
 QString OverviewView::summarize() const {
@@ -266,17 +240,47 @@ void OverviewView::showJoinAddress() {
     m_copy->setVisible(!m_address->isHidden());
 }
 
-bool OverviewView::hasCaptureResult(bool isUnknownProgram) const {
-    const events::CaptureState& capture = m_session.capture();
-    // The result describes the present, also during a replay.
+QWidget* OverviewView::makeTrafficSection(QWidget* body) {
+    auto* section = makeWidget<QWidget>(body, QStringLiteral("overviewTraffic"));
+    QLabel* heading = makeLabel(section, QStringLiteral("overviewTrafficHeading"),
+                                FontRole::SmallStrong, "secondary");
+    m_trafficTable = new TrafficTable(section);
+    heading->setText(m_trafficTable->accessibleName());
+    connect(m_trafficTable, &TrafficTable::messagesRequested, this,
+            &OverviewView::messagesRequested);
+    QPushButton* help = makeButton(section, QStringLiteral("overviewTrafficHelp"), "link");
+    help->setText(tr("About RetransmitMult and relaying"));
+    connect(help, &QPushButton::clicked, this, &OverviewView::broadcastHelpRequested);
+    m_saveCapture = makeButton(section, QStringLiteral("overviewSaveCapture"), "link");
+    m_saveCapture->setText(tr("Save capture…"));
+    makeColumnLayout(
+        section,
+        {heading, m_trafficTable, {help, 0, Qt::AlignLeft}, {m_saveCapture, 0, Qt::AlignLeft}},
+        {.margins = {0, 12, 0, 0}, .spacing = 4});
+    return section;
+}
+
+void OverviewView::setSaveCaptureAction(QAction& action) {
+    m_saveAction = &action;
+    connect(m_saveCapture, &QPushButton::clicked, &action, &QAction::trigger);
+    connect(&action, &QAction::enabledChanged, this, &OverviewView::refresh);
+}
+
+bool OverviewView::hasTraffic() const {
+    // The summary describes the present, also during a replay.
     if (m_session.isDemo() || m_session.clock().isReplaying()) {
         return false;
     }
-    if (capture.broadcasts.checkedCount() > 0) {
-        return true;
-    }
-    const bool isOn = capture.kind != events::CaptureState::Kind::Off;
-    return isUnknownProgram && (isOn || capture.broadcasts.uncheckedCount > 0);
+    const events::CaptureState& capture = m_session.capture();
+    return capture.kind != events::CaptureState::Kind::Off ||
+           capture.traffic != events::TrafficSummary();
+}
+
+void OverviewView::showTraffic() {
+    const events::CaptureState& capture = m_session.capture();
+    m_traffic->setVisible(hasTraffic());
+    m_trafficTable->setRows(events::tabulateTraffic(capture.traffic, capture.droppedCount));
+    m_saveCapture->setVisible(m_saveAction != nullptr && m_saveAction->isEnabled());
 }
 
 void OverviewView::showChecks() {
@@ -308,12 +312,7 @@ void OverviewView::showChecks() {
             pools = describePools(status->pools);
         }
     }
-    const bool isPlainFile = !m_session.capabilities().hasDiagnosis &&
-                             &m_session.cluster().product() == &products::all().plain();
-    const bool hasResult = hasCaptureResult(untestedBroadcasts != nullptr || isPlainFile);
-    if (hasResult) {
-        add(makeBroadcastItem(m_session.capture()));
-    } else if (untestedBroadcasts != nullptr) {
+    if (untestedBroadcasts != nullptr && !hasTraffic()) {
         ListSection::Item item = makeCheckItem(*untestedBroadcasts);
         if (m_capture->canStart()) {
             // The offer replaces the advice.
@@ -321,9 +320,7 @@ void OverviewView::showChecks() {
         }
         add(item);
     }
-    m_showLost->setVisible(hasResult && findCountedReach(m_session.capture().broadcasts) !=
-                                            events::MessageReach::NoKnownMiss);
-    m_capture->setRelevant(untestedBroadcasts != nullptr || hasResult);
+    m_capture->setRelevant(untestedBroadcasts != nullptr || hasTraffic());
     m_pools->setLines(pools.split(QLatin1Char('\n')));
     m_checks->setItems(checks);
 }

@@ -2,7 +2,7 @@
 
 #include <QList>
 
-#include "engine/events/message_record.h"
+#include "engine/events/traffic_summary.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;
@@ -15,10 +15,12 @@ class FindingsModel;
 class GlyphLabel;
 class ListSection;
 class SessionStatus;
+class TrafficTable;
 class WrappingLabel;
 
 /// The inspector's content while nothing is selected: the advice for the incident in the headline,
-/// the other active incidents, the join address, the servers and the checks.
+/// the other active incidents, the join address, the servers, the checks and the summary of a
+/// capture.
 class OverviewView final : public InspectorView {
     Q_OBJECT
 
@@ -28,6 +30,8 @@ public:
                  QWidget* parent = nullptr);
     /// Sets the action that is offered below the check of the broadcasts.
     void setCaptureAction(QAction& action);
+    /// Sets the action that is offered below the summary of a capture while it is enabled.
+    void setSaveCaptureAction(QAction& action);
     /// Sets the action that is offered below the check of UDP while it is enabled.
     void setUdpTestAction(QAction& action);
 
@@ -35,8 +39,9 @@ Q_SIGNALS:
     void findingRequested(const QString& id);
     /// Emitted to show the list of all incidents.
     void listRequested();
-    /// Emitted to list the messages that were not sent to every node.
-    void messagesRequested(events::MessageReach reach);
+    /// Emitted to list the messages that a row of the capture's summary counts.
+    void messagesRequested(const swimscope::events::TrafficRow& row);
+    void broadcastHelpRequested();
 
 private:
     struct IncidentRow {
@@ -61,8 +66,9 @@ private:
     void showIncidents();
     void showJoinAddress();
     void showChecks();
-    /// Returns true if the line about broadcasts comes from a capture.
-    bool hasCaptureResult(bool isUnknownProgram) const;
+    QWidget* makeTrafficSection(QWidget* body);
+    bool hasTraffic() const;
+    void showTraffic();
 
     const FindingsModel& m_findings;
     const SessionStatus& m_session;
@@ -75,9 +81,12 @@ private:
     QPushButton* m_copy;
     ListSection* m_pools;
     ListSection* m_checks;
-    QPushButton* m_showLost;
+    QWidget* m_traffic;
+    TrafficTable* m_trafficTable;
+    QPushButton* m_saveCapture;
     CaptureOffer* m_capture;
     QAction* m_udpTest = nullptr;
+    QAction* m_saveAction = nullptr;
 };
 
 }  // namespace swimscope::gui

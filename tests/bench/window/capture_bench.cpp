@@ -79,17 +79,17 @@ int main(int argc, char** argv) {
                      });
     cluster.write(
         QStringLiteral("flood %1 %2\n").arg(kMessagesPerSecond).arg(60 * minutes).toUtf8());
-    std::puts("MINUTE  CHECKED  OMITTED  DROPPED  CPU %  PAUSE ms  MEMORY MB");
+    std::puts("MINUTE MEASURED  OMITTED  DROPPED  CPU %  PAUSE ms  MEMORY MB");
     for (int minute = 1; minute <= minutes; ++minute) {
         fixture.window->showTab(minute % 3 == 0 ? gui::Tab::Packets : gui::Tab::Cluster);
         const std::clock_t start = std::clock();
         runEventLoop(60s);
         const double seconds = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
         const events::CaptureState capture = readCapture();
+        const events::KindTraffic traffic = capture.traffic.kinds.at(0);
         std::printf(
             "%6d %8ju %8ju %8ju %6.0f %9.0f %10.0f\n", minute,
-            std::uintmax_t{capture.broadcasts.checkedCount()},
-            std::uintmax_t{capture.broadcasts.uncheckedCount},
+            std::uintmax_t{traffic.measuredCount()}, std::uintmax_t{traffic.omittedCount},
             std::uintmax_t{capture.droppedCount.value() + fixture.bridge->packets().droppedCount()},
             100 * seconds / 60, base::toMilliseconds(std::exchange(longest, {})),
             readResidentMegabytes());

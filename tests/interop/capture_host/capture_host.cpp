@@ -1,5 +1,5 @@
 // Runs a live session that captures on request, until the input ends.
-// Usage: capture_host SEED observe|join. The input lines are "start" and "stop".
+// Usage: capture_host SEED observe|join. The input lines are "start", "stop" and "save FILE".
 // Prints the nodes, the command results, the state of the capture and the messages as JSON lines.
 #include <iostream>
 #include <string>
@@ -17,15 +17,14 @@ using namespace swimscope;
 namespace {
 
 nlohmann::json describe(const events::CaptureState& state) {
-    const std::vector<std::string> kinds{"off", "starting", "running"};
+    const std::vector<std::string> kinds{"off", "starting", "running", "stopping"};
     return {{"event", "capture"},
             {"kind", kinds.at(static_cast<std::size_t>(state.kind))},
             {"can_stop", state.canStop},
             {"error", state.error.english()},
             {"dropped", state.droppedCount ? nlohmann::json(*state.droppedCount) : nullptr},
             {"uncovered", state.uncoveredNodes},
-            {"checked", state.broadcasts.checkedCount()},
-            {"unchecked", state.broadcasts.uncheckedCount}};
+            {"messages", state.traffic.messageCount()}};
 }
 
 /// Returns null for a record that the tests do not use.
@@ -46,6 +45,7 @@ nlohmann::json describe(const events::FeedRecord& record) {
             hops.push_back(copy.from + ">" + copy.to);
         }
         return {{"event", "path"},
+                {"id", message->id},
                 {"size", message->payload->size()},
                 {"hops", hops},
                 {"caveat", message->caveat.english()}};
@@ -69,8 +69,9 @@ int main(int argc, char** argv) {
     settings.timing = swim::Timing::Local;
     settings.acceptedRisks = events::listProgramRisks();
     const platform::WakeupEvent wakeup;
-    const auto started = session::startLive(settings, [&wakeup] { wakeup.set(); },
-                                            {.packets = std::make_shared<capture::PacketQueue>()});
+    const auto packets = std::make_shared<capture::PacketQueue>();
+    const auto started =
+        session::startLive(settings, [&wakeup] { wakeup.set(); }, {.packets = packets});
     if (!started) {
         std::cerr << started.error().text() << '\n';
         return 1;
@@ -91,7 +92,13 @@ int main(int argc, char** argv) {
             if (line.empty()) {
                 return 0;
             }
-            session.submit(session::CaptureCommand{.isEnabled = line == "start\n"});
+            if (line.starts_with("save ")) {
+                const auto isSaved = static_cast<bool>(
+                    packets->frames().copy().write(line.substr(5, line.size() - 6)));
+                std::cout << nlohmann::json{{"event", "saved"}, {"ok", isSaved}} << std::endl;
+            } else {
+                session.submit(session::CaptureCommand{.isEnabled = line == "start\n"});
+            }
         }
     }
 }

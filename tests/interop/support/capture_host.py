@@ -56,6 +56,9 @@ class CaptureHost(Process):
     def parse(self, line):
         return json.loads(line) if line.startswith("{") else {"line": line}
 
+    def events(self, name, since=0):
+        return self.seen(lambda e: e.get("event") == name, since)
+
     def wait_state(self, since=0, **fields):
         return self.wait(lambda e: e.get("event") == "capture" and fields.items() <= e.items(),
                          f"a capture with {fields}", since=since)[1]

@@ -366,8 +366,10 @@ TEST_F(CaptureProgram, EachTcpMessageHasItsOwnLine) {
     dial(1, 3, wire::encodeUserStream(base::asBytes(start + "b")));
     dial(1, 4, wire::encodeUserStream(base::asBytes(start + "a")));
     replay();
-    EXPECT_EQ(select("message", {"result", "omitted"}),
-              (Texts{"Sent to n2 34465", "Sent to n3 34465", "Sent to n4 34465"}));
+    EXPECT_EQ(select("message", {"result", "text"}),
+              (Texts{"Sent to n2 " + start + "a", "Sent to n3 " + start + "b",
+                     "Sent to n4 " + start + "a"}));
+    EXPECT_EQ(select("capture", {"messageCount", "rejectedCount"}), Texts{"3 0"});
 }
 
 TEST_F(CaptureProgram, NeitherRandomPacketsNorAnUnfinishedStreamNeedAKey) {

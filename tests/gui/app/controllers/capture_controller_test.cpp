@@ -7,6 +7,7 @@
 #include <QMimeData>
 #include <QTabBar>
 #include <QTableView>
+#include <QTableWidget>
 #include <QToolButton>
 
 #include <sys/stat.h>
@@ -128,13 +129,14 @@ private Q_SLOTS:
         QCOMPARE(nodes.record("n3")->suspecterNames(), (NodeNames{"n1", "n2"}));
     }
 
-    void showsTheBroadcastCheckOfAFile() {
+    void showsTheSummaryOfAFile() {
         m_fixture->window->resize(1280, 900);
         open(saveCapture(makeGossip()));
         QVERIFY(waitFor(State::Complete));
-        QTRY_VERIFY(isShown("overviewChecks"));
-        QCOMPARE(m_fixture->find<QLabel>("overviewChecks0").text(),
-                 "No broadcast has been checked");
+        QTRY_VERIFY(isShown("trafficTable"));
+        const auto& table = m_fixture->find<QTableWidget>("trafficTable");
+        QCOMPARE(table.item(0, 1)->text(), "0");
+        QCOMPARE(table.item(2, 1)->text(), "unknown");
         QVERIFY(!isShown("overviewCapture") && !isShown("consoleCapture"));
         QVERIFY(!isShown("liveCaptureState"));
     }

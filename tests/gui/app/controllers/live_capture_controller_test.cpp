@@ -2,6 +2,8 @@
 #include <QClipboard>
 #include <QLabel>
 #include <QPushButton>
+#include <QTableWidget>
+#include <QTextBrowser>
 #include <QTimer>
 
 #include "tests/gui/support/event_builder.h"
@@ -102,8 +104,13 @@ private Q_SLOTS:
             .kind = Kind::Running, .canStop = true, .droppedCount = 7, .uncoveredNodes = {"n9"}});
         QCOMPARE(shownText("liveCaptureState"), "Capturing, 7 dropped");
         QVERIFY(m_fixture->bannerMessage("liveCaptureBanner").text.contains("n9"));
+        QVERIFY(m_fixture->bridge->packets().capture() == PacketLogModel::Capture::Running);
+        press("liveCaptureExtendButton");
         press("liveCaptureStop");
-        QCOMPARE(listRequests(), (QList{true, false}));
+        QCOMPARE(listRequests(), (QList{true, true, false}));
+        report(events::CaptureState{.kind = Kind::Stopping, .canStop = true});
+        QCOMPARE(shownText("liveCaptureState"), "Stopping the capture…");
+        QVERIFY(!isShown("liveCaptureStop"));
 
         report(events::CaptureState{.error = base::verbatim("tcpdump has ended")});
         QCOMPARE(m_fixture->bannerMessage("liveCaptureBanner").text, "tcpdump has ended");
@@ -169,26 +176,61 @@ private Q_SLOTS:
         QCOMPARE(listRequests(), QList{true});
     }
 
-    void theOverviewListsTheLostBroadcasts() {
+    void statesItsLimitInsteadOfOfferingToExtend() {
+        std::vector<std::string> addresses;
+        for (std::size_t port = 1; port <= events::kMaxCapturedNodes + 1; ++port) {
+            addresses.push_back("127.0.0.1:" + std::to_string(port));
+        }
+        std::vector<const char*> texts;
+        std::ranges::transform(addresses, std::back_inserter(texts), &std::string::c_str);
+        start(texts);
+        QVERIFY(shownText("overviewCaptureScope").contains("at most 512 nodes"));
+        report(
+            events::CaptureState{.kind = Kind::Running, .canStop = true, .uncoveredNodes = {"n9"}});
+        QVERIFY(m_fixture->bannerMessage("liveCaptureBanner").text.contains("at most 512 nodes"));
+        QVERIFY(!isShown("liveCaptureExtendButton"));
+    }
+
+    void aRowOfTheSummaryFiltersTheConsole() {
         start({"127.0.0.1:7946"});
-        m_events.addMessage({.id = 1, .time = kStart});
-        m_events.addMessage({.id = 2, .time = kStart, .reach = events::MessageReach::SomeNodes});
-        m_events.addMessage(
-            {.id = 3, .time = kStart, .reach = events::MessageReach::LostBroadcast});
-        report(events::CaptureState{.kind = Kind::Running, .broadcasts = {.completeCount = 9}});
-        QCOMPARE(shownText("overviewChecks0"), "All 9 broadcasts were sent to every node");
-        QVERIFY(!isShown("overviewLost"));
-        report(events::CaptureState{.broadcasts = {.partialCount = 10}});
-        QCOMPARE(shownText("overviewChecks0"), "10 messages went to only some nodes");
-        QVERIFY(isShown("overviewLost"));
-        // The result remains after the capture.
-        report(events::CaptureState{.broadcasts = {.completeCount = 9, .lostCount = 1}});
-        QCOMPARE(shownText("overviewChecks0"), "1 of 10 broadcasts was not sent to every node");
-        press("overviewLost");
+        events::MessageId id = 0;
+        const auto addMessage = [&](std::string_view payload, std::size_t sent, bool isMeasured) {
+            m_events.addMessage({.id = ++id,
+                                 .time = kStart,
+                                 .delivery = events::Delivery::BestEffort,
+                                 .payload = base::toBytes(payload),
+                                 .counts = {.sent = sent, .unknown = 6 - sent},
+                                 .reach = isMeasured ? events::MessageReach::SomeNodes
+                                                     : events::MessageReach::NoKnownMiss});
+        };
+        addMessage("{}", 3, true);
+        addMessage("{}", 3, false);
+        addMessage("{}", 2, true);
+        addMessage("text", 3, true);
+        const events::KindTraffic json{.kind = {"udp-json", base::verbatim("JSON")},
+                                       .count = 3,
+                                       .distribution = {{{3, 6}, 1}, {{2, 6}, 1}},
+                                       .omittedCount = 1};
+        // The summary remains after the capture.
+        report(events::CaptureState{.traffic = {.kinds = {json}}});
+        const auto& table = m_fixture->find<QTableWidget>("trafficTable");
+        const auto click = [&table](const QString& label) {
+            const QTableWidgetItem* cell = table.findItems(label, Qt::MatchExactly).at(0);
+            QTest::mouseClick(table.viewport(), Qt::LeftButton, {},
+                              table.visualItemRect(cell).center());
+        };
         const ConsoleModel& console = m_fixture->bridge->console();
+        QTRY_VERIFY(table.isVisible());
+        click("JSON");
+        QCOMPARE(console.rowCount(), 3);
+        click("1 message was sent to 3 of 6 nodes");
         QCOMPARE(console.rowCount(), 1);
-        QVERIFY(console.message(0)->id == 3);
-        QVERIFY(console.at(0).text(ConsoleRow::Note).startsWith("Lost broadcast"));
+        QVERIFY(console.message(0)->id == 1);
+        press("overviewTrafficHelp");
+        QVERIFY(m_fixture->find<QTextBrowser>("helpText")
+                    .toPlainText()
+                    .left(600)
+                    .contains("RetransmitMult"));
     }
 };
 

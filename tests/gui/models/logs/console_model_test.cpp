@@ -213,6 +213,18 @@ private Q_SLOTS:
         QVERIFY(m_console->rowCount() > 200 && m_console->rowCount() < 256);
     }
 
+    void cutsOldLargePayloadsBeforeItDiscardsARow() {
+        const std::string huge(20 << 20, 'x');
+        EventBuilder builder;
+        apply(builder.message("a", "small"));
+        for (int i = 0; i < 4; ++i) {
+            apply(builder.message("a", huge));
+        }
+        QCOMPARE(m_console->rowCount(), 5);
+        QCOMPARE(m_console->message(1)->payload->size(), ConsoleModel::kMaxPayloadBytes);
+        QCOMPARE(m_console->message(2)->payload->size(), huge.size());
+    }
+
     void keepsThePayloadWhenAnUpdateIsTruncated() {
         Message record{.id = 7, .time = kStart, .payload = swimscope::base::Bytes(1000)};
         apply(EventBuilder().addMessage(record));

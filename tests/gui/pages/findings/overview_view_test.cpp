@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableWidget>
 
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
@@ -59,16 +60,18 @@ private Q_SLOTS:
         QVERIFY(visibleText("overviewSummary").contains("suspect"));
     }
 
-    void keepsOnlyLostBroadcastsBesideAnAlarm() {
-        apply(StatusBuilder().dead("db-1").headline(diagnosis::Health::Critical,
-                                                    base::verbatim("Node down")));
-        QVERIFY(m_model.headline().isAlarm());
-        m_session.setBroadcasts({.completeCount = 92});
-        QCOMPARE(visibleText("overviewChecks0"), QString());
-        m_session.setBroadcasts({.completeCount = 92, .lostCount = 6});
-        QCOMPARE(visibleText("overviewChecks0"), "6 of 98 broadcasts were not sent to every node");
-        QVERIFY(visibleText("overviewChecks0Detail").contains("No relay was seen"));
-        m_session.setBroadcasts({});
+    void showsTheWholeSummaryOfACapture() {
+        auto& table = find<QTableWidget>("trafficTable");
+        QVERIFY(!table.isVisible());
+        m_session.setTraffic({.rejected = {{base::verbatim(std::string(30, 'a') +
+                                                           " b c d e f g h i j k l m n o p q r"),
+                                            3}}});
+        QTRY_VERIFY(table.isVisible());
+        QCOMPARE(table.rowCount(), 4);
+        QCOMPARE(table.item(1, 1)->text(), "3");
+        QTRY_VERIFY(table.rowHeight(2) > table.rowHeight(1));
+        QTRY_VERIFY(table.viewport()->rect().contains(table.visualItemRect(table.item(3, 1))));
+        m_session.setTraffic({});
     }
 
     void listsAdviceChecksAndServers() {
