@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "engine/recording/codec/payload_insertion.h"
 #include "engine/recording/codec/text_codec.h"
 #include "engine/recording/store/files.h"
 #include "engine/recording/store/journal_table.h"
 #include "engine/recording/store/leader_table.h"
+#include "engine/recording/store/limits.h"
 #include "engine/recording/store/schema.h"
 #include "engine/recording/store/segments.h"
 
@@ -52,6 +54,19 @@ void copySegment(Database& source, Database& target, std::int64_t id) {
         }
         target.run("INSERT INTO segments VALUES (?, ?, ?, ?, ?, ?)", values);
     });
+}
+
+void addPayloads(Database& source, Database& target, std::int64_t id,
+                 const events::MessagePayloads& payloads) {
+    const auto entries = insertPayloads(loadSegment(source, id), payloads);
+    if (!entries) {
+        source.fail({base::phrase("Cannot export the payloads: {0}", entries.error().phrase())});
+    } else if (*entries && (*entries)->size() > kMaxSegmentBytes) {
+        source.fail({base::phrase("Cannot export the payloads: they are too large")});
+    } else if (*entries) {
+        target.run("UPDATE segments SET has_payloads = 1, data = ? WHERE id = ?",
+                   {compressEntries(source, **entries), id});
+    }
 }
 
 /// Copies the rows that overlap `range`, clipped to it. A row that only touches it is omitted.
@@ -104,7 +119,8 @@ void removeLaterEvidence(Database& source, Database& target, base::WallTime end)
                });
 }
 
-void copyRange(Database& source, Database& target, TimeRange range, std::atomic<int>& percent) {
+void copyRange(Database& source, Database& target, TimeRange range,
+               const events::MessagePayloads& payloads, std::atomic<int>& percent) {
     const std::vector<SegmentInfo> segments = selectSegments(source, range);
     if (segments.empty()) {
         source.fail({base::phrase("Cannot export: nothing was recorded in this time range")});
@@ -114,6 +130,9 @@ void copyRange(Database& source, Database& target, TimeRange range, std::atomic<
     for (std::size_t i = 0; i < segments.size(); ++i) {
         percent = static_cast<int>(100 * i / segments.size());
         copySegment(source, target, segments[i].id);
+        if (!payloads.empty()) {
+            addPayloads(source, target, segments[i].id, payloads);
+        }
     }
     if (hasJournalTable(source)) {
         ensureJournalTable(target);
@@ -126,7 +145,7 @@ void copyRange(Database& source, Database& target, TimeRange range, std::atomic<
 }
 
 base::Status writeExport(Database& source, Database target, TimeRange range,
-                         std::atomic<int>& percent) {
+                         const events::MessagePayloads& payloads, std::atomic<int>& percent) {
     std::uint64_t sourceBytes = 0;
     const base::Status measured = source.transact([&] { sourceBytes = source.querySize(); });
     // Lets a session that continues the file apply its retention limits.
@@ -137,8 +156,9 @@ base::Status writeExport(Database& source, Database target, TimeRange range,
     }
     return target.transact([&] {
         // The smallest rows count several times their stored size toward the limit.
-        const base::Status copied = source.transact(
-            [&] { copyRange(source, target, range, percent); }, kMaxReadBytes + 4 * sourceBytes);
+        const base::Status copied =
+            source.transact([&] { copyRange(source, target, range, payloads, percent); },
+                            kMaxReadBytes + 4 * sourceBytes);
         if (!copied) {
             target.fail(copied.failure());
         }
@@ -148,7 +168,7 @@ base::Status writeExport(Database& source, Database target, TimeRange range,
 }  // namespace
 
 base::Status exportDatabase(Database& source, TimeRange range, const std::string& path,
-                            std::atomic<int>& percent) {
+                            const events::MessagePayloads& payloads, std::atomic<int>& percent) {
     std::error_code error;
     if (std::filesystem::equivalent(source.displayName(), path, error)) {
         return base::Error{base::phrase("Cannot export to {0}: it is the open recording", path)};
@@ -169,8 +189,9 @@ base::Status exportDatabase(Database& source, TimeRange range, const std::string
     if (base::Status locked = lockDatabase(lock, path); !locked) {
         return locked;
     }
-    base::Status written = writeExport(
-        source, Database(file.temporaryPath(), Database::Access::Write, path), range, percent);
+    base::Status written =
+        writeExport(source, Database(file.temporaryPath(), Database::Access::Write, path), range,
+                    payloads, percent);
     if (!written) {
         return written;
     }

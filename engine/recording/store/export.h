@@ -4,6 +4,7 @@
 #include <string>
 
 #include "engine/base/result.h"
+#include "engine/events/message_record.h"
 #include "engine/recording/store/database.h"
 
 namespace swimscope::recording::storage {
@@ -11,6 +12,6 @@ namespace swimscope::recording::storage {
 /// Implements StoreReader::exportRange(). Rows are copied to a new database, so the file has no
 /// free pages with data from outside the range. `percent` receives the share of copied segments.
 base::Status exportDatabase(Database& source, TimeRange range, const std::string& path,
-                            std::atomic<int>& percent);
+                            const events::MessagePayloads& payloads, std::atomic<int>& percent);
 
 }  // namespace swimscope::recording::storage

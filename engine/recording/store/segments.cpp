@@ -66,7 +66,10 @@ base::Bytes loadSegment(Database& database, std::int64_t id) {
 }
 
 base::Bytes compressBlocks(Database& database, std::int64_t id) {
-    const base::Bytes entries = joinBlocks(database, id);
+    return compressEntries(database, joinBlocks(database, id));
+}
+
+base::Bytes compressEntries(Database& database, base::BytesView entries) {
     const std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> context(ZSTD_createCCtx(),
                                                                        &ZSTD_freeCCtx);
     if (context) {

@@ -15,6 +15,8 @@ namespace swimscope::recording::storage {
 std::vector<SegmentInfo> querySegments(Database& database);
 /// Returns the uncompressed entries of a segment.
 base::Bytes loadSegment(Database& database, std::int64_t id);
+/// Returns the entries of a segment as one zstd frame.
+base::Bytes compressEntries(Database& database, base::BytesView entries);
 /// Returns the blocks of a segment as one zstd frame.
 base::Bytes compressBlocks(Database& database, std::int64_t id);
 /// Replaces the blocks of all segments with an ID below `endId` by zstd frames.

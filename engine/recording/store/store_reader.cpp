@@ -220,10 +220,12 @@ base::Result<base::Bytes> StoreReader::readSegment(std::int64_t id) {
         [id](storage::Database& database) { return storage::loadSegment(database, id); });
 }
 
-base::Status StoreReader::exportRange(TimeRange range, const std::string& path) {
+base::Status StoreReader::exportRange(TimeRange range, const std::string& path,
+                                      const events::MessagePayloads& payloads) {
     storage::Database& database = *m_impl->database;
     database.setCancellationFlag(&progress().isCanceled);
-    base::Status exported = storage::exportDatabase(database, range, path, progress().percent);
+    base::Status exported =
+        storage::exportDatabase(database, range, path, payloads, progress().percent);
     database.setCancellationFlag(nullptr);
     return exported;
 }

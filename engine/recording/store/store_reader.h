@@ -78,7 +78,9 @@ public:
 
     /// Writes `range` to one self-contained file (mode 0600 if new), replacing it atomically. The
     /// file contains whole segments, so it can start and end up to 10 minutes outside `range`.
-    base::Status exportRange(TimeRange range, const std::string& path);
+    /// The messages that were recorded without their payloads get those in `payloads`.
+    base::Status exportRange(TimeRange range, const std::string& path,
+                             const events::MessagePayloads& payloads = {});
 
 private:
     struct Impl;

@@ -388,7 +388,7 @@ base::Status StoreWriter::rewind(base::WallTime time, const std::string& path) {
     base::Status saved = commit(m_impl->latest);
     if (saved && !path.empty()) {
         std::atomic<int> percent = 0;
-        saved = storage::exportDatabase(database, {time, m_impl->latest}, path, percent);
+        saved = storage::exportDatabase(database, {time, m_impl->latest}, path, {}, percent);
     }
     if (!saved) {
         return saved;

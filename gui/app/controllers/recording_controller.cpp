@@ -188,16 +188,24 @@ void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histor
 }
 
 void RecordingController::exportRecording() {
-    ExportRecordingDialog dialog(m_bridge.history().info(), m_bridge.history().range(), &m_window);
+    // The payloads of an opened file are already in that file.
+    const bool isFile = m_bridge.history().source() == HistoryModel::Source::File;
+    events::MessagePayloads payloads = isFile ? events::MessagePayloads() : m_bridge.listPayloads();
+    ExportRecordingDialog dialog(m_bridge.history().info(), m_bridge.history().range(),
+                                 payloads.size(), &m_window);
     const QString path = dialog.exec() == QDialog::Accepted
                              ? chooseFileToSave(m_window, dialog.windowTitle(),
                                                 datedFileName({m_title.name()}) + kRecordingSuffix,
                                                 recordingFileFilters())
                              : QString();
+    if (!dialog.includesPayloads()) {
+        payloads.clear();
+    }
     if (!path.isEmpty()) {
         runExport(path, tr("Recording exported to %1").arg(path),
-                  [range = dialog.range()](recording::StoreReader& store, const std::string& file) {
-                      return store.exportRange(range, file);
+                  [range = dialog.range(), payloads = std::move(payloads)](
+                      recording::StoreReader& store, const std::string& file) {
+                      return store.exportRange(range, file, payloads);
                   });
     }
 }

@@ -207,13 +207,27 @@ void HistorySettingsDialog::confirmClear() {
 }
 
 ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& info,
-                                             recording::TimeRange initial, QWidget* parent)
+                                             recording::TimeRange initial, std::size_t payloadCount,
+                                             QWidget* parent)
     : QDialog(parent), m_extent(*info.extent) {
     setObjectName(QStringLiteral("exportRecordingDialog"));
     m_from = makeTimeEdit(*this, "exportFrom");
     m_until = makeTimeEdit(*this, "exportUntil");
     QPushButton* all = makeHistoryButton(*this, "exportAll", tr("Select all"));
     connect(all, &QPushButton::clicked, this, [this] { setRange(m_extent); });
+    m_payloads = makeWidget<QCheckBox>(this, QStringLiteral("exportAddPayloads"));
+    m_payloads->setText(tr("Include the message payloads that are still in memory (%1)")
+                            .arg(TextFormat::number(static_cast<qint64>(payloadCount))));
+    m_payloads->setVisible(payloadCount > 0);
+    QLabel* payloadNote = makeHistoryNote(*this, "exportPayloads", {}, nullptr);
+    const auto describePayloads = [this, payloadNote, isRecorded = info.hasPayloads] {
+        const bool hasPayloads = isRecorded || includesPayloads();
+        payloadNote->setText(hasPayloads ? tr("The file can contain message payloads.")
+                                         : tr("The file contains no message payloads."));
+        setStyleProperty(*payloadNote, "tone", QLatin1String(hasPayloads ? "warning" : ""));
+    };
+    connect(m_payloads, &QCheckBox::toggled, this, describePayloads);
+    describePayloads();
     QPushButton* accept = layOutHistoryDialog(
         *this, tr("Export recording"),
         {makeHistoryForm({{tr("From"), m_from}, {tr("To"), m_until}}),
@@ -229,16 +243,17 @@ ExportRecordingDialog::ExportRecordingDialog(const recording::RecordingInfo& inf
                 "it contains the matchers of silences and the start of their comments. The gossip "
                 "keys that Swimscope used are masked, but tags can contain other secrets."),
              nullptr),
-         info.hasPayloads ? makeHistoryNote(*this, "exportPayloads",
-                                            tr("The file can contain message payloads."), "warning")
-                          : makeHistoryNote(*this, "exportPayloads",
-                                            tr("The file contains no message payloads."), nullptr),
+         m_payloads, payloadNote,
          makeHistoryNote(*this, "exportPermissions",
                          tr("Only you can read a new file. A replaced file keeps its permissions."),
                          nullptr)},
         all, tr("Export…"));
     requireValidRange(m_from, m_until, m_extent, accept);
     setRange({std::max(initial.from, m_extent.from), std::min(initial.until, m_extent.until)});
+}
+
+bool ExportRecordingDialog::includesPayloads() const {
+    return m_payloads->isChecked();
 }
 
 void ExportRecordingDialog::setRange(recording::TimeRange range) {

@@ -48,10 +48,12 @@ class ExportRecordingDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    /// `info` must have an extent. `initial` is clamped to that extent.
+    /// `info` must have an extent. `initial` is clamped to that extent. `payloadCount` is the
+    /// number of payloads in memory that the export can add.
     ExportRecordingDialog(const recording::RecordingInfo& info, recording::TimeRange initial,
-                          QWidget* parent = nullptr);
+                          std::size_t payloadCount, QWidget* parent = nullptr);
     recording::TimeRange range() const;
+    bool includesPayloads() const;
 
 private:
     void setRange(recording::TimeRange range);
@@ -59,6 +61,7 @@ private:
     const recording::TimeRange m_extent;
     QDateTimeEdit* m_from;
     QDateTimeEdit* m_until;
+    QCheckBox* m_payloads;
 };
 
 }  // namespace swimscope::gui

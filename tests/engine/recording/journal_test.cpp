@@ -108,6 +108,50 @@ protected:
     session::SimulatedHost host{cluster};
 };
 
+TEST_P(SessionJournal, AnExportWithPayloadsChangesNothingElse) {
+    inject(sim::Kill{3});
+    for (const char* text : {"kept", "no longer in memory"}) {
+        host.submit(session::SendCommand{"n-0002", base::toBytes(std::string_view(text))});
+    }
+    cluster.runFor(5s);
+    inject(sim::LeaveGracefully{4});
+    const std::string path = writer->state().location;
+    writer.reset();
+    const auto listMessages = [](const Feed& feed) {
+        std::map<events::MessageId, events::MessageRecord> messages;
+        for (const events::FeedRecord& record : feed) {
+            if (const auto* message = record.as<events::MessageRecord>()) {
+                messages[message->id] = *message;
+            }
+        }
+        return messages;
+    };
+    const events::MessageRecord kept = listMessages(live()).begin()->second;
+    const std::string exported = folder + "/export.swimscope";
+    ASSERT_TRUE(
+        (*StoreReader::open(path))->exportRange({{}, now()}, exported, {{kept.id, kept.payload}}));
+
+    const auto play = [this](const std::string& file) {
+        Feed feed;
+        EXPECT_TRUE(Replayer(**StoreReader::open(file)).play(now(), [&](const auto& record) {
+            feed.push_back(record);
+        }));
+        return feed;
+    };
+    const Feed original = play(path);
+    const Feed copy = play(exported);
+    EXPECT_EQ(copy.size(), original.size());
+    EXPECT_EQ(formatRows(copy), formatRows(original));
+    auto expected = listMessages(original);
+    ASSERT_EQ(expected.size(), 2u);
+    ASSERT_EQ(expected.at(kept.id).omitted, 4u);
+    expected.at(kept.id).payload = kept.payload;
+    expected.at(kept.id).omitted = 0;
+    EXPECT_TRUE(listMessages(copy) == expected);
+    EXPECT_FALSE((*StoreReader::open(path))->readInfo()->hasPayloads);
+    EXPECT_TRUE((*StoreReader::open(exported))->readInfo()->hasPayloads);
+}
+
 TEST_P(SessionJournal, EverySourceHasTheSameEntries) {
     inject(sim::AddHost{});
     inject(sim::SetMeta{2, app_protocols::encodeTagMap({{"role", "db"}})});

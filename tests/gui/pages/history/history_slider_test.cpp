@@ -118,7 +118,7 @@ private Q_SLOTS:
     void exportDialogLimitsRangeAndMentionsPayloads() {
         swimscope::recording::RecordingInfo info = m_history->info();
         info.hasPayloads = true;
-        ExportRecordingDialog dialog(info, recordedRange(-50, 9000));
+        ExportRecordingDialog dialog(info, recordedRange(-50, 9000), /*payloadCount=*/0);
         QVERIFY(dialog.range() == recordedRange(0, 5100));
         QVERIFY(dialog.findChild<QLabel*>("exportPayloads")->text().contains("can contain"));
         auto& from = *dialog.findChild<QDateTimeEdit*>("exportFrom");
