@@ -8,16 +8,25 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/connection/saved_messages.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/models/storage/files.h"
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/console/delivery_view.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload_view.h"
+#include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 
 namespace swimscope::gui {
 namespace {
+
+/// Returns true if the payload is too large for a saved message, and would block the editor.
+bool needsFile(const events::MessageRecord& message) {
+    return std::ssize(*message.payload) > SavedMessages::kMaxPayloadBytes;
+}
 
 QString formatMessageTitle(const events::MessageRecord& message) {
     if (message.delivery == events::Delivery::Reliable) {
@@ -95,11 +104,7 @@ QWidget* MessageInspector::makeButtons() {
     packets->setText(tr("Show packets"));
     m_save = makeButton(row, QStringLiteral("saveMessageButton"));
     m_save->setText(tr("Save message…"));
-    connect(m_save, &QPushButton::clicked, this, [this] {
-        if (m_message) {
-            m_composer.saveMessage(OutgoingMessage::fromRecord(*m_message));
-        }
-    });
+    connect(m_save, &QPushButton::clicked, this, &MessageInspector::save);
     connect(m_send, &QPushButton::clicked, this, &MessageInspector::replyOrResend);
     connect(m_edit, &QPushButton::clicked, this, &MessageInspector::editAsNew);
     connect(packets, &QPushButton::clicked, this, [this] {
@@ -232,6 +237,30 @@ void MessageInspector::refresh() {
     refreshCaptureOffer();
 }
 
+void MessageInspector::save() {
+    // The selection can change while a dialog is open.
+    const events::MessageRef message = m_message;
+    if (!message) {
+        return;
+    }
+    if (!needsFile(*message)) {
+        m_composer.saveMessage(OutgoingMessage::fromRecord(*message));
+        return;
+    }
+    const QString path =
+        chooseFileToSave(*this, tr("Save payload"),
+                         datedFileName({QStringLiteral("payload")}) + QLatin1String(".bin"),
+                         {tr("Binary files (*.bin)")});
+    if (path.isEmpty()) {
+        return;
+    }
+    const QString error =
+        writeFile(path, toByteArray(*message->payload), base::NewFileMode::Private);
+    if (!error.isEmpty()) {
+        ConfirmDialog::showError(*this, tr("Cannot save file"), error);
+    }
+}
+
 void MessageInspector::refreshButtons() {
     if (!m_message) {
         return;
@@ -249,9 +278,15 @@ void MessageInspector::refreshButtons() {
         reasonIf(m_message->omitted > 0, tr("The complete payload is not available"));
     // The composer has no field for the tag filter of a query from the CLI.
     m_edit->setVisible(hasComposer && content.tags.empty());
-    setDisabledReason(*m_edit, incomplete);
-    m_save->setVisible(hasComposer && content.tags.empty() &&
-                       m_message->delivery != events::Delivery::Response);
+    setDisabledReason(
+        *m_edit,
+        firstReason({incomplete, reasonIf(needsFile(*m_message),
+                                          tr("The payload is too large for the editor. Save it to "
+                                             "a file, and select the format “File…”."))}));
+    m_save->setText(needsFile(*m_message) ? tr("Save payload…") : tr("Save message…"));
+    const bool canBeTemplate =
+        hasComposer && content.tags.empty() && m_message->delivery != events::Delivery::Response;
+    m_save->setVisible(canBeTemplate || needsFile(*m_message));
     setDisabledReason(*m_save, incomplete);
     if (m_message->isOutgoing()) {
         m_send->setText(tr("Resend"));

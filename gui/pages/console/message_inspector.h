@@ -37,6 +37,8 @@ private:
     void refreshCaptureOffer();
     void replyOrResend();
     void editAsNew();
+    /// Adds a saved message, or writes a large payload to a file.
+    void save();
     QString describeOrigin() const;
     QString describePayload() const;
     void refresh();

@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -9,6 +10,8 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTableView>
+#include <QTemporaryDir>
+#include <QTimer>
 #include <QToolButton>
 
 #include "gui/models/logs/console_model.h"
@@ -306,6 +309,24 @@ private Q_SLOTS:
         edit->click();
         QCOMPARE(m_view->findChild<QPlainTextEdit*>("payloadText")->toPlainText(),
                  QStringLiteral("hello"));
+    }
+
+    void savesAPayloadThatIsTooLargeForTheEditor() {
+        const std::string large(3 << 20, 'x');
+        m_model->apply(EventBuilder().message("web-1", large).take());
+        table().selectRow(0);
+        QVERIFY(!m_view->findChild<QPushButton*>("editAsNewButton")->isEnabled());
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("payload.bin"));
+        QTimer::singleShot(0, this, [&file] {
+            auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+            QVERIFY(dialog != nullptr);
+            dialog->selectFile(file.fileName());
+            QMetaObject::invokeMethod(dialog, "accept");
+        });
+        m_view->findChild<QPushButton*>("saveMessageButton")->click();
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QVERIFY(file.readAll().toStdString() == large);
     }
 
     void editsAnOverheardMessageForItsRecipient() {
