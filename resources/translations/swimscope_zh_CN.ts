@@ -9656,54 +9656,8 @@
             <translation>无法发送已遮蔽的 gossip 密钥。如需发送一串星号，请将其中一些写作 \u002a</translation>
         </message>
         <message>
-            <source>1 broadcast was not sent to every node</source>
-            <translation>1 条广播未发送到所有节点</translation>
-        </message>
-        <message>
-            <source>1 of {0} broadcasts was not sent to every node</source>
-            <translation>{0} 条广播中有 1 条未发送到所有节点</translation>
-        </message>
-        <message>
-            <source>{0} of {1} broadcasts were not sent to every node</source>
-            <translation>{1} 条广播中有 {0} 条未发送到所有节点</translation>
-        </message>
-        <message>
-            <source>Broadcasts not tested</source>
-            <translation>未测试广播</translation>
-        </message>
-        <message>
-            <source>No broadcast has been checked</source>
-            <translation>尚未检查任何广播</translation>
-        </message>
-        <message>
-            <source>No relay was seen</source>
-            <translation>未观察到转发</translation>
-        </message>
-        <message>
             <source>The capture has no packets between {0} and {1}</source>
             <translation>抓包中没有 {0} 与 {1} 之间的数据包</translation>
-        </message>
-        <message>
-            <source>The number of packets that the capture has dropped is unknown</source>
-            <translation>抓包丢弃的数据包数量未知</translation>
-        </message>
-        <message numerus="yes">
-            <source>All {0} broadcasts were sent to every node</source>
-            <translation>
-                <numerusform>{0} 条广播均已发送到所有节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} messages went to only some nodes, and may be direct messages</source>
-            <translation>
-                <numerusform>{0} 条消息只发送到部分节点，可能是直接消息</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>The capture has dropped {0} packets</source>
-            <translation>
-                <numerusform>抓包已丢弃 {0} 个数据包</numerusform>
-            </translation>
         </message>
         <message>
             <source>Cannot start a capture in this session</source>
@@ -9758,10 +9712,6 @@
             <translation>正在开始捕获</translation>
         </message>
         <message>
-            <source>Stopped the capture</source>
-            <translation>已停止捕获</translation>
-        </message>
-        <message>
             <source>Cannot start a capture: the session already has one</source>
             <translation>无法开始捕获：会话已有一个捕获</translation>
         </message>
@@ -9780,26 +9730,6 @@
         <message>
             <source>Cannot capture in a remote or attached session. Run tcpdump on the host of a node, and open its file.</source>
             <translation>无法在远程会话或附加会话中捕获。请在节点所在的主机上运行 tcpdump，然后打开其文件。</translation>
-        </message>
-        <message>
-            <source>A broadcast that no node relays can look like a direct message</source>
-            <translation>没有节点转发的广播可能看起来像直接消息</translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} messages went to only some nodes</source>
-            <translation>
-                <numerusform>{0} 条消息只发送到部分节点</numerusform>
-            </translation>
-        </message>
-        <message numerus="yes">
-            <source>{0} messages could not be checked</source>
-            <translation>
-                <numerusform>{0} 条消息无法检查</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>Lost broadcast</source>
-            <translation>丢失的广播</translation>
         </message>
         <message>
             <source>the node is {0} and not in the local node&apos;s member list</source>
@@ -10512,6 +10442,122 @@
         <message>
             <source>Restart {0} unless it is running. If it is, check that no firewall rejects inbound TCP and UDP on its gossip port {1}.</source>
             <translation>如果 {0} 没有在运行，请将其重启。如果在运行，请检查是否有防火墙拒绝其 gossip 端口 {1} 的入站 TCP 和 UDP。</translation>
+        </message>
+        <message>
+            <source>its interfaces have different snapshot lengths, so convert it with &quot;editcap -F pcap FILE new.pcap&quot;</source>
+            <translation>其中各接口的快照长度不同，请用“editcap -F pcap FILE new.pcap”转换</translation>
+        </message>
+        <message>
+            <source>its interfaces have different link types, so convert it with &quot;tshark -r FILE -U IP -w new.pcapng&quot;</source>
+            <translation>其中各接口的链路类型不同，请用“tshark -r FILE -U IP -w new.pcapng”转换</translation>
+        </message>
+        <message>
+            <source>the file is compressed, so unpack it with gunzip</source>
+            <translation>该文件已压缩，请用 gunzip 解压</translation>
+        </message>
+        <message>
+            <source>cut by the snapshot length</source>
+            <translation>被快照长度截断</translation>
+        </message>
+        <message>
+            <source>other reasons</source>
+            <translation>其他原因</translation>
+        </message>
+        <message>
+            <source>TCP, other kinds</source>
+            <translation>TCP，其他种类</translation>
+        </message>
+        <message>
+            <source>UDP, other kinds</source>
+            <translation>UDP，其他种类</translation>
+        </message>
+        <message>
+            <source>type byte {0}</source>
+            <translation>类型字节 {0}</translation>
+        </message>
+        <message>
+            <source>empty</source>
+            <translation>空</translation>
+        </message>
+        <message>
+            <source>Rate</source>
+            <translation>速率</translation>
+        </message>
+        <message>
+            <source>{0}/s</source>
+            <translation>{0}/秒</translation>
+        </message>
+        <message>
+            <source>Omitted, because the capture may lack copies</source>
+            <translation>未计入，因为抓包可能缺少副本</translation>
+        </message>
+        <message>
+            <source>Waiting for further copies</source>
+            <translation>等待更多副本</translation>
+        </message>
+        <message>
+            <source>Transmissions per sender</source>
+            <translation>每个发送方的发送次数</translation>
+        </message>
+        <message>
+            <source>Relayed</source>
+            <translation>已转发</translation>
+        </message>
+        <message>
+            <source>none seen</source>
+            <translation>未发现</translation>
+        </message>
+        <message>
+            <source>TCP, {0}</source>
+            <translation>TCP，{0}</translation>
+        </message>
+        <message>
+            <source>UDP, {0}</source>
+            <translation>UDP，{0}</translation>
+        </message>
+        <message>
+            <source>Messages</source>
+            <translation>消息</translation>
+        </message>
+        <message>
+            <source>Rejected packets</source>
+            <translation>被拒绝的数据包</translation>
+        </message>
+        <message>
+            <source>Dropped packets</source>
+            <translation>丢弃的数据包</translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} messages were sent to {1} of {2} nodes</source>
+            <translation>
+                <numerusform>{0} 条消息发往了 {2} 个节点中的 {1} 个</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>{0} messages were sent to other numbers of nodes</source>
+            <translation>
+                <numerusform>{0} 条消息发往了其他数量的节点</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>an entry exceeds the limits of a recording</source>
+            <translation>某个条目超出了录制文件的限制</translation>
+        </message>
+        <message>
+            <source>Cannot export the payloads: {0}</source>
+            <translation>无法导出载荷：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot export the payloads: they are too large</source>
+            <translation>无法导出载荷：载荷过大</translation>
+        </message>
+        <message>
+            <source>Stopping the capture</source>
+            <translation>正在停止抓包</translation>
+        </message>
+        <message>
+            <source>Cannot start a capture: the last one is still stopping</source>
+            <translation>无法开始抓包：上一次抓包仍在停止</translation>
         </message>
     </context>
     <context>
@@ -13925,6 +13971,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Only you can read a new file. A replaced file keeps its permissions.</source>
             <translation>新文件只有所有者可以读取。被替换的文件保留原有权限。</translation>
         </message>
+        <message>
+            <source>Include the message payloads that are still in memory (%1)</source>
+            <translation>包含仍在内存中的消息载荷（%1）</translation>
+        </message>
     </context>
     <context>
         <name>HistoryBar</name>
@@ -14249,6 +14299,26 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Save message…</source>
             <translation>保存消息…</translation>
+        </message>
+        <message>
+            <source>Save payload</source>
+            <translation>保存载荷</translation>
+        </message>
+        <message>
+            <source>Binary files (*.bin)</source>
+            <translation>二进制文件 (*.bin)</translation>
+        </message>
+        <message>
+            <source>Cannot save file</source>
+            <translation>无法保存文件</translation>
+        </message>
+        <message>
+            <source>The payload is too large for the editor. Save it to a file, and select the format “File…”.</source>
+            <translation>载荷过大，无法放入编辑器。请将其保存到文件，然后选择格式“文件…”。</translation>
+        </message>
+        <message>
+            <source>Save payload…</source>
+            <translation>保存载荷…</translation>
         </message>
     </context>
     <context>
@@ -17274,20 +17344,16 @@ links down</source>
             <translation>显示全部故障</translation>
         </message>
         <message>
-            <source>Lost broadcasts</source>
-            <translation>广播丢失</translation>
-        </message>
-        <message>
-            <source>%1.</source>
-            <translation>%1。</translation>
-        </message>
-        <message>
-            <source>Show these messages</source>
-            <translation>显示这些消息</translation>
-        </message>
-        <message>
             <source>Recommended action</source>
             <translation>建议操作</translation>
+        </message>
+        <message>
+            <source>About RetransmitMult and relaying</source>
+            <translation>关于 RetransmitMult 与转发</translation>
+        </message>
+        <message>
+            <source>Save capture…</source>
+            <translation>保存抓包…</translation>
         </message>
     </context>
     <context>
@@ -17619,10 +17685,6 @@ links down</source>
             <translation>只抓取本机的流量？</translation>
         </message>
         <message>
-            <source>Swimscope found %1 of %2 nodes on this host or in its containers. The capture lacks the messages between other hosts, so it may be unable to check broadcasts.</source>
-            <translation>Swimscope 在本机或其容器中找到了 %2 个节点中的 %1 个。抓包缺少其他主机之间的消息，因此可能无法检查广播。</translation>
-        </message>
-        <message>
             <source>Run this command on a node&apos;s host</source>
             <translation>请在节点所在的主机上运行此命令</translation>
         </message>
@@ -17651,10 +17713,6 @@ links down</source>
             <translation>%1 个节点</translation>
         </message>
         <message>
-            <source>The capture does not cover %1. Stop it and start it again.</source>
-            <translation>抓包未覆盖 %1。请停止后重新开始。</translation>
-        </message>
-        <message>
             <source>Number of packets that the capture has dropped</source>
             <translation>抓包丢弃的数据包数量</translation>
         </message>
@@ -17665,6 +17723,38 @@ links down</source>
         <message>
             <source>Stop capture</source>
             <translation>停止抓包</translation>
+        </message>
+        <message>
+            <source>Extend capture</source>
+            <translation>扩大抓包范围</translation>
+        </message>
+        <message>
+            <source>&amp;Save capture…</source>
+            <translation>保存抓包(&amp;S)…</translation>
+        </message>
+        <message>
+            <source>Available after Capture messages has captured packets</source>
+            <translation>“抓取消息”抓到数据包后可用</translation>
+        </message>
+        <message>
+            <source>A capture on this host shows the messages of at most %1 nodes without joining.</source>
+            <translation>在本机抓包，无需加入即可看到最多 %1 个节点的消息。</translation>
+        </message>
+        <message>
+            <source>Swimscope found %1 of %2 nodes on this host or in its containers. The capture lacks the messages between other hosts, so it cannot show to how many nodes a message was sent.</source>
+            <translation>Swimscope 在本机或其容器中找到了 %2 个节点中的 %1 个。抓包不含其他主机之间的消息，因此无法显示一条消息发往了多少个节点。</translation>
+        </message>
+        <message>
+            <source>Stopping the capture…</source>
+            <translation>正在停止抓包…</translation>
+        </message>
+        <message>
+            <source>A capture covers at most %1 nodes, so this one does not cover %2.</source>
+            <translation>抓包最多覆盖 %1 个节点，因此本次抓包未覆盖 %2。</translation>
+        </message>
+        <message>
+            <source>The capture does not cover %1.</source>
+            <translation>抓包未覆盖 %1。</translation>
         </message>
     </context>
     <context>
@@ -17687,6 +17777,60 @@ links down</source>
         <message>
             <source>marked dead</source>
             <translation>被标记为失效</translation>
+        </message>
+    </context>
+    <context>
+        <name>SaveCapture</name>
+        <message>
+            <source>Save capture</source>
+            <translation>保存抓包</translation>
+        </message>
+        <message>
+            <source>Save the gossip from %1 to %2?</source>
+            <translation>是否保存 %1 至 %2 的 gossip？</translation>
+        </message>
+        <message>
+            <source>The file contains all payloads and metadata, and masks no key. Encrypted gossip stays encrypted. Only you can read a new file.</source>
+            <translation>该文件包含全部载荷和元数据，且不会遮蔽任何密钥。加密的 gossip 仍保持加密。新建的文件只有你可以读取。</translation>
+        </message>
+        <message>
+            <source>Save…</source>
+            <translation>保存…</translation>
+        </message>
+        <message>
+            <source>Frames in the file: %1. Older frames discarded: %2. Packets dropped by the capture: %3.</source>
+            <translation>文件中的帧数：%1。已舍弃的较早帧数：%2。抓包丢弃的数据包数：%3。</translation>
+        </message>
+        <message>
+            <source>Packet captures (*.pcap)</source>
+            <translation>抓包文件 (*.pcap)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Saving %1…</source>
+            <translation>正在保存 %1…</translation>
+        </message>
+        <message>
+            <source>Cannot save the capture</source>
+            <translation>无法保存抓包</translation>
+        </message>
+        <message>
+            <source>Capture saved to %1</source>
+            <translation>抓包已保存到 %1</translation>
+        </message>
+    </context>
+    <context>
+        <name>TrafficTable</name>
+        <message>
+            <source>Captured traffic</source>
+            <translation>抓取的流量</translation>
+        </message>
+        <message>
+            <source>Show these messages</source>
+            <translation>显示这些消息</translation>
         </message>
     </context>
 </TS>
