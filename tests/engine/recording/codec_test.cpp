@@ -199,6 +199,20 @@ TEST(SegmentCodec, RoundTripsEveryFieldOfEveryRecordedType) {
     }
 }
 
+TEST(SegmentCodec, ReadsALostBroadcastOf080AsSentToSomeNodes) {
+    const Entries entries{makeEntry(makeMessageEvent({.id = 1,
+                                                      .time = kStart,
+                                                      .counts = {.sent = 3, .unknown = 3},
+                                                      .reach = events::MessageReach::SomeNodes}))};
+    base::Bytes bytes = encodeAll(entries);
+    // The tag of the field `reach`, and MESSAGE_REACH_SOME_NODES.
+    const std::size_t position = base::asText(bytes).find("\xc8\x01\x02");
+    ASSERT_NE(position, std::string_view::npos);
+    constexpr std::uint8_t kLostBroadcast = 1;
+    bytes[position + 2] = kLostBroadcast;
+    EXPECT_EQ(dumpFields(decodeAll(bytes).at(0)), dumpFields(entries[0]));
+}
+
 TEST(SegmentCodec, RoundTripsASimulatedIncident) {
     const Entries entries = recordNodeFailure(5, 30s);
     const auto analyze = [](const Entries& steps) {
