@@ -47,8 +47,8 @@ struct KindTraffic {
     /// Sizes of the payloads in bytes.
     std::size_t minSize = 0;
     std::size_t maxSize = 0;
-    /// The number of messages with each share. It has only the messages of which the capture has
-    /// every copy; see capture::TrafficMeter.
+    /// Counts the messages by the number of nodes to which they were sent. A message counts only if
+    /// the capture has all of its copies; see capture::TrafficMeter.
     std::map<SentShare, std::uint64_t> distribution{};
     /// Number of messages that `distribution` lacks for good.
     std::uint64_t omittedCount = 0;

@@ -18,7 +18,7 @@ struct SavedFrames {
 
     int dataLinkType = 0;
     std::deque<StoredFrame> frames{};
-    /// Number of earlier frames that these have displaced.
+    /// Number of older frames that were discarded to make room.
     std::uint64_t discardedCount = 0;
 };
 
