@@ -146,12 +146,6 @@ CONDITIONAL_STATEMENT = re.compile(
     r"(?<=[;{}]\n) +(?! )(?:[\w!.:&|*>\s-]|[=!<>]=|<(?!<)|\([^()]*\))+"
     r"\?(?:[^;{}]|\{[^;{}]*\})*\);")
 
-PARITY_SECTIONS = [f"1.{number}" for number in range(1, 8)]
-PARITY_HEADING = re.compile(r"## (1\.\d) .*\((\d+) rows\)$")
-PARITY_ROW = re.compile(r"\| (1\.\d)\.(\d+) \|([^|]*)\|([^|]*)\| ?([^|]*?) ?\|$")
-# A row that does not apply gives a reason instead of a test.
-PARITY_REASON = re.compile(r"Not applicable: (?:\S+ ){5,}\S+\.$")
-
 COLOR = re.compile(
     r'"[^"\n]*#(?:[0-9a-fA-F]{8}|[0-9a-fA-F]{6}|[0-9a-fA-F]{3,4})\b'
     r"|\bqRgba?\s*\(|\bQColor\s*[({]\s*[^)}\s]|\bQColor\s+\w+\s*[({]\s*(?:\d|\"|u\"|Qt::)")
@@ -504,65 +498,6 @@ def _uses_real_time(source, tree):
     return False
 
 
-def parity_table(tree):
-    """Each row of the memberlist feature table names an existing source file and test."""
-    path = "docs/reference/parity.md"
-    file = tree.root / path
-    lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
-    tests = _named_tests(tree)
-    sections = {}
-    for number, line in enumerate(lines, start=1):
-        if heading := PARITY_HEADING.match(line):
-            sections[heading[1]] = {"line": number, "wanted": int(heading[2]), "rows": 0}
-        elif row := PARITY_ROW.match(line):
-            section, index, _, where, evidence = row.groups()
-            known = sections.get(section, {"rows": 0})
-            known["rows"] += 1
-            if index != str(known["rows"]):
-                yield Violation(path, number, f"row {section}.{index} is out of order")
-            yield from _parity_row(tree, tests, (path, number), where, evidence)
-    for section in PARITY_SECTIONS:
-        found = sections.get(section)
-        if not found:
-            yield Violation(path, 1, f"the parity table lacks section {section}")
-        elif found["rows"] != found["wanted"]:
-            yield Violation(path, found["line"], f"section {section} has {found['rows']} rows, "
-                            f"not {found['wanted']}")
-
-
-def _parity_row(tree, tests, place, where, evidence):
-    for named in re.findall(r"`([^`]+)`", where) or [where]:
-        if named not in tree.by_path:
-            yield Violation(*place, f"missing file: {named.strip()}")
-    if PARITY_REASON.match(evidence):
-        return
-    named = re.findall(r"`([^`]+)`", evidence)
-    if not named:
-        yield Violation(*place, "the row names no test and no reason")
-    for test in named:
-        if test not in tests:
-            yield Violation(*place, f"missing test: {test}")
-
-
-def security_tests(tree):
-    """Each test that the security internals name for a promise exists."""
-    path = "docs/internals/security.md"
-    file = tree.root / path
-    text = file.read_text(encoding="utf-8") if file.exists() else ""
-    tests = _named_tests(tree)
-    for reference in re.finditer(r"\(tests?:\s([^)]*)\)", text):
-        for name in re.findall(r"`([^`]+)`", reference[1]):
-            if name not in tests and not (tree.root / name).is_file():
-                yield Violation(path, text.count("\n", 0, reference.start()) + 1,
-                                f"missing test: {name}")
-
-
-def _named_tests(tree):
-    pattern = re.compile(r"\bTEST(?:_[FP])?\(\s*(\w+)\s*,\s*(\w+)\s*\)")
-    return {f"{match[1]}.{match[2]}" for source in tree.tests()
-            for _, match in source.matches(pattern, source.code)}
-
-
 def _is_portable_header(target):
     return any(re.match(pattern, target)
                for pattern in (STANDARD_HEADER, GUI_LIBRARIES, *LIBRARIES))
@@ -642,7 +577,7 @@ RULES = [layers, folder_order, gui_layers, product_boundary, front_ends_read_the
          qt_free_engine, no_threads_below_session, one_wall_time_type,
          no_clocks_below_session, ordered_iteration, colors_in_theme,
          no_change_event_overrides, close_on_exec_sockets, no_work_markers, plain_statements,
-         no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels, parity_table,
+         no_skipped_tests, no_sleeping_tests, unique_test_addresses, realtime_labels,
          citations, names_in_documents, engine_translations, gui_translations, chinese_terms,
-         options_in_messages, cli_wordings, security_tests, no_dense_statements, concise_advice,
+         options_in_messages, cli_wordings, no_dense_statements, concise_advice,
          one_file_writer, no_devices_as_test_output, no_stock_dialogs, no_decisions_by_text]

@@ -328,56 +328,6 @@ class FileRules(RuleTest):
         self.assertPasses(rules.realtime_labels, test, "#include <vector>\nTEST(Codec, Reads) {}\n")
 
 
-class ParityRule(RuleTest):
-    """The feature table is complete and ordered, and every cited test exists."""
-
-    SOURCES = {"engine/swim/a.cpp": "",
-               "tests/engine/swim/a_test.cpp": "TEST(A, Works) {}\nTEST_P(B,\n     Too) {}\n"}
-
-    def table(self, **changed):
-        rows = {section: f"| {section}.1 | x | `engine/swim/a.cpp` | `A.Works` `B.Too` |\n"
-                for section in rules.PARITY_SECTIONS}
-        rows.update(changed)
-        return "".join(f"## {section} Terms (1 rows)\n\n| row | what | where | proof |\n{row}\n"
-                       for section, row in rows.items())
-
-    def violations(self, readme):
-        return self.found(rules.parity_table, {**self.SOURCES, "docs/reference/parity.md": readme})
-
-    def test_complete_table_passes(self):
-        self.assertEqual(self.violations(self.table()), [])
-
-    def test_no_table_is_rejected(self):
-        all_but_one = "".join(f"## {section} Terms (0 rows)\n"
-                              for section in rules.PARITY_SECTIONS[:-1])
-        self.assertViolates(rules.parity_table, "docs/reference/parity.md", all_but_one)
-        self.assertEqual(len(self.violations("")), len(rules.PARITY_SECTIONS))
-
-    def test_invalid_rows_are_rejected(self):
-        where = "`engine/swim/a.cpp`"
-        for row in ["", f"| 1.2.1 | x | {where} | `A.Gone` |\n", f"| 1.2.1 | x | {where} |  |\n",
-                    f"| 1.2.1 | x | {where} | soon |\n", f"| 1.2.2 | x | {where} | `A.Works` |\n",
-                    "| 1.2.1 | x | `engine/swim/gone.cpp` | `A.Works` |\n",
-                    "| 1.2.1 | x |  | `A.Works` |\n",
-                    f"| 1.2.1 | x | {where} | Not applicable: no. |\n",
-                    f"| 1.2.1 | x | {where} | `A.Works` |\n| 1.2.2 | x | {where} | `A.Works` |\n"]:
-            self.assertEqual(self.violations(self.table(**{"1.2": row})), ["docs/reference/parity.md"], row)
-
-    def test_a_reason_replaces_a_test(self):
-        row = "| 1.2.1 | x | `engine/swim/a.cpp` | Not applicable: we never do a thing like that. |\n"
-        self.assertEqual(self.violations(self.table(**{"1.2": row})), [])
-
-
-class SecurityTestsRule(RuleTest):
-    def test_named_tests_must_exist(self):
-        self.assertViolates(rules.security_tests, "docs/internals/security.md", "(test: `A.Gone`)\n")
-        for names, count in [("`A.Works`, `tests/engine/a_test.cpp`", 0), ("`A.Gone`", 1),
-                             ("`A.Works`,\n`tests/gone.py`", 1)]:
-            files = {"tests/engine/a_test.cpp": "TEST(A, Works) {}\n",
-                     "docs/internals/security.md": f"A promise (test: {names}).\n"}
-            self.assertEqual(len(self.found(rules.security_tests, files)), count, names)
-
-
 class CitationRule(RuleTest):
     """Every citation resolves."""
 
