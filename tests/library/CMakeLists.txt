@@ -33,10 +33,10 @@ add_step(earlier_programs installed_library "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/earlier_programs
   -DTO=${CMAKE_CURRENT_BINARY_DIR}/earlier_programs
   "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
-# Checks that every low-level API name in the migration guide exists.
-set(guide ${PROJECT_SOURCE_DIR}/docs/guides/library.md)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
-file(READ ${guide} text)
+# Checks that every low-level API name in the comparison with memberlist exists.
+set(parity ${PROJECT_SOURCE_DIR}/docs/reference/parity.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${parity})
+file(READ ${parity} text)
 string(REGEX MATCHALL "(base|wire|io|swim|net)::[A-Za-z]+" names "${text}")
 list(TRANSFORM names PREPEND "using swimscope::")
 file(CONFIGURE OUTPUT names.cpp CONTENT "#include <swimscope/node.h>\n${names};\n")
@@ -51,6 +51,8 @@ file(CONFIGURE OUTPUT readme.cpp
 add_step(readme installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/readme.cpp)
 # Compiles the guide's program for a channel in the same way.
+set(guide ${PROJECT_SOURCE_DIR}/docs/guides/library.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${guide})
 file(READ ${guide} text)
 string(REGEX REPLACE ".*`alice 42`:\n\n```cpp\n([^`]*)```.*" "\\1" body "${text}")
 file(CONFIGURE OUTPUT guide.cpp CONTENT "#include <iostream>\n#include <map>\n#include <sstream>
