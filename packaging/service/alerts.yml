@@ -1,5 +1,5 @@
 # Prometheus alert rules for `swimscope-node serve`. Requires Prometheus 2.42 or later.
-# docs/guides/service.md describes the alerts.
+# docs/reference/metrics.md describes the alerts.
 groups:
   - name: swimscope-findings
     # An incident alerts only if it is active at an evaluation, and the default interval is one minute.

@@ -112,5 +112,5 @@ class ServiceAlertsTest(Case):
                 self.assertTrue(
                     self.prometheus.query(query.replace("$instance", self.service.address)))
         self.assertLessEqual(set(METRIC.findall(ALERTS.read_text(encoding="utf-8"))), exported)
-        reference = (ROOT / "docs/guides/service.md").read_text(encoding="utf-8")
+        reference = (ROOT / "docs/reference/metrics.md").read_text(encoding="utf-8")
         self.assertEqual(set(METRIC.findall(reference)), exported)
