@@ -17,6 +17,31 @@ bool isSwimscope(base::BytesView meta) {
     return found != tags.end() && !found->second.empty();
 }
 
+ClusterRole readClusterRole(base::BytesView versions) {
+    constexpr std::size_t kDelegateMaxIndex = 4;
+    if (versions.size() != wire::Versions().bytes().size()) {
+        return ClusterRole::None;
+    }
+    const ClusterRole role{versions[kDelegateMaxIndex]};
+    return role == ClusterRole::Member || role == ClusterRole::Founder ? role : ClusterRole::None;
+}
+
+bool isInSwimscopeCluster(const wire::Identity& node) {
+    return readClusterRole(node.versionBytes()) != ClusterRole::None;
+}
+
+bool isFounder(const wire::Identity& node) {
+    return readClusterRole(node.versionBytes()) == ClusterRole::Founder;
+}
+
+bool isSwimscope(base::BytesView meta, base::BytesView versions) {
+    return readClusterRole(versions) != ClusterRole::None || isSwimscope(meta);
+}
+
+bool isSwimscope(const wire::Identity& node) {
+    return isSwimscope(node.meta(), node.versionBytes());
+}
+
 MemberRole describeSwimscope(base::BytesView meta) {
     Tags tags = readDisplayTags(meta);
     MemberRole member;

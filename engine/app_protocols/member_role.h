@@ -1,9 +1,11 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 #include "engine/base/bytes.h"
+#include "engine/wire/identity.h"
 
 namespace swimscope::app_protocols {
 
@@ -52,6 +54,22 @@ inline constexpr std::string_view kSwimscopeTag = "swimscope";
 /// Returns true if Serf, text, JSON or msgpack metadata contains kSwimscopeTag. Rejects most other
 /// metadata without decoding it.
 bool isSwimscope(base::BytesView meta);
+
+/// The part of a node in a *Swimscope cluster*, which is a cluster that a Swimscope node has
+/// started. Its Swimscope nodes are ordinary members. In another program's cluster, a Swimscope
+/// node is a *visitor*, and has the role None.
+///
+/// A node announces the role as its highest delegate version, which is the enumerator's value.
+/// Unlike the metadata, that field does not belong to the user, and no program parses it.
+enum class ClusterRole : std::uint8_t { None = 255, Member = 254, Founder = 253 };
+/// `versions` are the version bytes of an alive message.
+ClusterRole readClusterRole(base::BytesView versions);
+bool isInSwimscopeCluster(const wire::Identity& node);
+bool isFounder(const wire::Identity& node);
+
+/// These return true for a visitor with kSwimscopeTag and for a node with a ClusterRole.
+bool isSwimscope(base::BytesView meta, base::BytesView versions);
+bool isSwimscope(const wire::Identity& node);
 /// Returns the role of a node for which isSwimscope() is true.
 MemberRole describeSwimscope(base::BytesView meta);
 

@@ -24,8 +24,9 @@ std::optional<AccessMode> parseAccessMode(std::string_view name) {
 }
 
 const char* connectionStateName(ConnectionState::Kind kind) {
-    constexpr std::array kNames{"observing", "connecting", "joining", "joined", "refused",
-                                "alone",     "offline",    "leaving", "left",   "reconnecting"};
+    constexpr std::array kNames{"observing", "connecting",   "joining", "joined",
+                                "refused",   "alone",        "offline", "leaving",
+                                "left",      "reconnecting", "crashed", "frozen"};
     return kNames[static_cast<std::size_t>(kind)];
 }
 

@@ -39,6 +39,9 @@ struct ConnectionState {
         /// The connection to a remote engine is broken, and the session is retrying. The cluster
         /// status is paused until new data arrives.
         Reconnecting,
+        /// The user has stopped the local node with session::SetFaultCommand.
+        Crashed,
+        Frozen,
     };
     /// A change to the remote host that needs the user's approval.
     enum class Approval : std::uint8_t { None, Upload, DebugContainer };

@@ -49,6 +49,8 @@ struct JoinRisk {
         LoopbackExposure,
         /// The cluster may not be the one that the session has joined or observed.
         OtherCluster,
+        /// The user has not chosen a name for a node of a Swimscope cluster.
+        DefaultName,
     };
     Kind kind = Kind::Membership;
     /// Complete sentences.

@@ -27,7 +27,7 @@ bool isProgramNode(std::string_view name, base::BytesView meta) {
 }
 
 bool isProgramRow(const poller::ViewRow& row) {
-    return isProgramNode(row.name(), row.identity->meta());
+    return !isDefaultNodeName(row.name()) && !app_protocols::isSwimscope(*row.identity);
 }
 
 bool hasStopped(diagnosis::Verdict verdict) {

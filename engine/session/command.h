@@ -56,6 +56,19 @@ struct AcceptJoinCommand {
     }
 };
 struct LeaveCommand {};
+/// Makes the local node fail while the session keeps observing, or ends that fault. Only a member
+/// of a Swimscope cluster or of the demo accepts a fault.
+struct SetFaultCommand {
+    enum class Fault {
+        /// Restarts a crashed node and resumes a frozen one.
+        None,
+        /// The node closes its sockets without a leave, like a process after SIGKILL.
+        Crash,
+        /// The node accepts connections but handles nothing, like a process after SIGSTOP.
+        Freeze,
+    };
+    Fault fault = Fault::None;
+};
 /// Requests the member list. The session emits a MemberListing event and then the result.
 struct MembersCommand {};
 /// Sends a direct message. Without membership, the recipient must run a plain memberlist program.
@@ -65,8 +78,9 @@ struct SendCommand {
     std::string contentType = "text/plain";
     bool reliable = true;
     /// Wraps the payload in the Swimscope envelope, which adds an ID, the sender, the time and
-    /// `contentType`. Otherwise the payload is sent byte for byte.
-    bool envelope = false;
+    /// `contentType`. Otherwise the payload is sent byte for byte. If unset, a member uses the
+    /// envelope for a Swimscope node, provided that the message still fits.
+    std::optional<bool> envelope = false;
     /// If the message goes to several nodes, the ID of the command for the first node. Zero in that
     /// first command. See events::MessageRecord.
     swim::CommandId group = 0;
@@ -191,6 +205,6 @@ using SessionCommand =
                  HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
                  AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
                  ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand, TestUdpCommand,
-                 poller::PollerCommand>;
+                 SetFaultCommand, poller::PollerCommand>;
 
 }  // namespace swimscope::session

@@ -8918,20 +8918,12 @@
             <translation>十六进制的 msgpack 扩展值</translation>
         </message>
         <message>
-            <source>Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT</source>
-            <translation>用法：send [--udp] [--envelope] [ENCODING] NODE TEXT</translation>
-        </message>
-        <message>
             <source>Usage: broadcast [--envelope | --no-envelope] [ENCODING] TEXT</source>
             <translation>用法：broadcast [--envelope | --no-envelope] [ENCODING] TEXT</translation>
         </message>
         <message>
             <source>Usage: event [--coalesce] [ENCODING] NAME [PAYLOAD]</source>
             <translation>用法：event [--coalesce] [ENCODING] NAME [PAYLOAD]</translation>
-        </message>
-        <message>
-            <source>Send TEXT over TCP, or over UDP with --udp. --envelope adds the sender, the time and an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. ENCODING, also for query, is any of --format F, --type-byte N and --sample HEX. F is text, hex, json, msgpack, protobuf or gob, and the last three are written as Swimscope shows them. A copied payload names its format, and needs no --format. --type-byte puts a byte before the payload, and --sample takes the format and the types from a received payload.</source>
-            <translation>通过 TCP 发送 TEXT；指定 --udp 时改用 UDP。--envelope 会附加发送方、时间和 ID，只有 Swimscope 节点能解码。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。ENCODING（也适用于 query）是 --format F、--type-byte N 和 --sample HEX 的任意组合。F 可以是 text、hex、json、msgpack、protobuf 或 gob，后三种按 Swimscope 显示的形式书写。复制得到的载荷已注明格式，不需要 --format。--type-byte 在载荷前添加一个字节，--sample 从已接收的载荷中获取格式和类型。</translation>
         </message>
         <message>
             <source>Broadcast TEXT by gossip. Swimscope nodes relay it only in the envelope, which is the default if all peers are Swimscope nodes.</source>
@@ -10559,6 +10551,34 @@
             <source>Cannot start a capture: the last one is still stopping</source>
             <translation>无法开始抓包：上一次抓包仍在停止</translation>
         </message>
+        <message>
+            <source>Usage: send [--udp] [--envelope | --no-envelope] [ENCODING] NODE TEXT</source>
+            <translation>用法：send [--udp] [--envelope | --no-envelope] [ENCODING] NODE TEXT</translation>
+        </message>
+        <message>
+            <source>Send TEXT over TCP, or over UDP with --udp. The envelope adds the sender, the time and an ID, and is the default between Swimscope members. To keep leading or trailing whitespace, put the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a backslash. ENCODING, also for query, is any of --format F, --type-byte N and --sample HEX. F is text, hex, json, msgpack, protobuf or gob, and the last three are written as Swimscope shows them. A copied payload names its format, and needs no --format. --type-byte puts a byte before the payload, and --sample takes the format and the types from a received payload.</source>
+            <translation>通过 TCP 发送 TEXT；指定 --udp 时改用 UDP。信封会附加发送方、时间和 ID，Swimscope 成员之间默认使用。要保留首尾空白，请用双引号括起整个 TEXT。在引号内，反斜杠可转义引号或反斜杠。ENCODING（也适用于 query）是 --format F、--type-byte N 和 --sample HEX 的任意组合。F 可以是 text、hex、json、msgpack、protobuf 或 gob，后三种按 Swimscope 显示的形式书写。复制得到的载荷已注明格式，不需要 --format。--type-byte 在载荷前添加一个字节，--sample 从已接收的载荷中获取格式和类型。</translation>
+        </message>
+        <message>
+            <source>Choose the name under which all nodes will list the local node.</source>
+            <translation>请为本地节点取一个名称，所有节点都将以此名称列出它。</translation>
+        </message>
+        <message>
+            <source>The local node has crashed without a leave. Swimscope keeps observing its peers.</source>
+            <translation>本地节点已崩溃，没有发送离开消息。Swimscope 会继续观察其他节点。</translation>
+        </message>
+        <message>
+            <source>The local node is frozen and handles no packet. Swimscope keeps observing its peers.</source>
+            <translation>本地节点已冻结，不处理任何数据包。Swimscope 会继续观察其他节点。</translation>
+        </message>
+        <message>
+            <source>Cannot cause a fault: the local node is not a running member of a Swimscope cluster</source>
+            <translation>无法制造故障：本地节点不是 Swimscope 集群中正在运行的成员</translation>
+        </message>
+        <message>
+            <source>No leave message was sent because the local node had crashed.</source>
+            <translation>本地节点已崩溃，因此没有发送离开消息。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -11639,6 +11659,14 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
             <source>No member list yet</source>
             <translation>尚无成员表</translation>
         </message>
+        <message>
+            <source>%1 has crashed</source>
+            <translation>%1 已崩溃</translation>
+        </message>
+        <message>
+            <source>%1 is frozen</source>
+            <translation>%1 已冻结</translation>
+        </message>
     </context>
     <context>
         <name>TextFormat</name>
@@ -12394,6 +12422,10 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>%1 ago</source>
             <translation>%1前</translation>
+        </message>
+        <message>
+            <source>Start</source>
+            <translation>启动</translation>
         </message>
     </context>
     <context>
@@ -15229,6 +15261,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>The saved history of a cluster lists this address. That cluster was last observed at %1, with the nodes %2.</source>
             <translation>某个集群的已保存历史中包含此地址。上次观察该集群的时间是 %1，节点有 %2。</translation>
         </message>
+        <message>
+            <source>Resume</source>
+            <translation>恢复</translation>
+        </message>
+        <message>
+            <source>Restart</source>
+            <translation>重启</translation>
+        </message>
     </context>
     <context>
         <name>TaskDialog</name>
@@ -16726,10 +16766,6 @@ links down</source>
             <translation>启动新集群</translation>
         </message>
         <message>
-            <source>Its metadata is swimscope=%1, which can crash a program that expects another format. To set the metadata, select Join in the connection options and leave the address empty.</source>
-            <translation>该节点的元数据为 swimscope=%1，期望其他格式的程序可能因此崩溃。如需设置元数据，请在连接选项中选择“加入”，并将地址留空。</translation>
-        </message>
-        <message>
             <source>Node name</source>
             <translation>节点名称</translation>
         </message>
@@ -16762,6 +16798,14 @@ links down</source>
         <message>
             <source>Listens on</source>
             <translation>监听地址</translation>
+        </message>
+        <message>
+            <source>Each program that joins receives the metadata and may parse it.</source>
+            <translation>每个加入的程序都会收到此元数据，并可能解析它。</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
         </message>
     </context>
     <context>
@@ -17831,6 +17875,25 @@ links down</source>
         <message>
             <source>Show these messages</source>
             <translation>显示这些消息</translation>
+        </message>
+    </context>
+    <context>
+        <name>LocalFaultActions</name>
+        <message>
+            <source>Crash</source>
+            <translation>崩溃</translation>
+        </message>
+        <message>
+            <source>Freeze</source>
+            <translation>冻结</translation>
+        </message>
+        <message>
+            <source>Restart</source>
+            <translation>重启</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>恢复</translation>
         </message>
     </context>
 </TS>

@@ -124,8 +124,11 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
     evaluation.isStartTimeEstimated = true;
     evaluation.incarnation = node.incarnation;
     evaluation.wasEverListed = node.meta.has_value();
-    evaluation.role = products::all().describeMember(meta);
-    evaluation.isSwimscopeNode = evaluation.role->isSwimscope;
+    const bool isInSwimscopeCluster =
+        app_protocols::readClusterRole(node.versions) != app_protocols::ClusterRole::None;
+    evaluation.role = isInSwimscopeCluster ? app_protocols::describeSwimscope(meta)
+                                           : products::all().describeMember(meta);
+    evaluation.isSwimscopeNode = evaluation.role->isSwimscope && !isInSwimscopeCluster;
     for (const auto& [incarnation, state, author] : node.reports) {
         if (incarnation == node.incarnation && state == NodeState::Suspect) {
             evaluation.suspectedBy.push_back(author);

@@ -192,7 +192,7 @@ base::Status SendProgram::checkGossipedMessage() const {
         if (row.name() != m_options.settings.name && row.state != wire::NodeState::Left) {
             peers.push_back(
                 diagnosis::findRecipient(products::all(), cluster, row.name(),
-                                         products::all().describeMember(row.identity->meta())));
+                                         products::all().describeMember(*row.identity)));
         }
     }
     const events::MessageRequest request{

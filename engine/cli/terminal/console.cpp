@@ -125,15 +125,18 @@ ParseResult parseMode(ConsoleArguments& arguments) {
 
 ParseResult parseSend(ConsoleArguments& arguments) {
     session::SendCommand send;
+    send.envelope.reset();
     const auto options = takeOptions(arguments, [&] {
         return takeFlag(arguments, "--udp", send.reliable, false) ||
-               takeFlag(arguments, "--envelope", send.envelope);
+               takeFlag(arguments, "--envelope", send.envelope) ||
+               takeFlag(arguments, "--no-envelope", send.envelope, false);
     });
     if (!options) {
         return options.failure();
     }
     if (arguments.remaining() < 2) {
-        return base::Error{base::phrase("Usage: send [--udp] [--envelope] [ENCODING] NODE TEXT")};
+        return base::Error{
+            base::phrase("Usage: send [--udp] [--envelope | --no-envelope] [ENCODING] NODE TEXT")};
     }
     send.node = arguments.takeNext();
     return finishWithPayload(arguments, *options, send, send.payload);
@@ -388,11 +391,11 @@ const std::vector<CommandSpec>& commandSpecs() {
                       "TCP only, and join becomes a cluster member."),
          parseMode},
         {"leave", "leave", base::phrase("Leave the cluster gracefully."), parseLeave},
-        {"send", "send [--udp] [--envelope] [ENCODING] NODE TEXT",
+        {"send", "send [--udp] [--envelope | --no-envelope] [ENCODING] NODE TEXT",
          base::phrase(
-             "Send TEXT over TCP, or over UDP with --udp. --envelope adds the sender, the time and "
-             "an ID, which only Swimscope nodes decode. To keep leading or trailing whitespace, "
-             "put "
+             "Send TEXT over TCP, or over UDP with --udp. The envelope adds the sender, the time "
+             "and an ID, and is the default between Swimscope members. To keep leading or "
+             "trailing whitespace, put "
              "the whole TEXT in double quotes. Inside quotes, a backslash escapes a quote or a "
              "backslash. ENCODING, also for query, is any of --format F, --type-byte N and "
              "--sample "
@@ -527,7 +530,7 @@ std::vector<std::string> filterByPrefix(const std::vector<std::string>& candidat
 
 std::vector<std::string> commandOptions(std::string_view command) {
     static const std::map<std::string_view, std::vector<std::string>> kOptions{
-        {"send", {"--envelope", "--format", "--sample", "--type-byte", "--udp"}},
+        {"send", {"--envelope", "--format", "--no-envelope", "--sample", "--type-byte", "--udp"}},
         {"broadcast", {"--envelope", "--format", "--no-envelope", "--sample", "--type-byte"}},
         {"event", {"--coalesce", "--format", "--sample", "--type-byte"}},
         {"query", {"--format", "--node", "--sample", "--tag", "--timeout", "--type-byte"}},

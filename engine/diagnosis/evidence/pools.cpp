@@ -86,7 +86,7 @@ void countPoolNodes(const Observations& observed, Pool& pool, bool isOnlyPool) {
 const MemberStatus* findPoolSample(const ClusterSnapshot& snapshot, std::size_t responder) {
     const poller::MemberView& view = snapshot.view(responder);
     const MemberStatus* sample = findStatus(snapshot, view.observer);
-    for (auto row = view.rows.begin(); !sample || sample->isSwimscopeNode(); ++row) {
+    for (auto row = view.rows.begin(); !sample || sample->runsSwimscope(); ++row) {
         if (row == view.rows.end()) {
             return nullptr;
         }

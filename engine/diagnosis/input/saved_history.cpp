@@ -20,7 +20,7 @@ HistoryRestored saveHistory(const ClusterStatus& status, base::WallTime wallTime
         }
     }
     // A session that has not reached the cluster has no members to restore.
-    if (std::ranges::all_of(status.members, &MemberStatus::isSwimscopeNode)) {
+    if (std::ranges::all_of(status.members, &MemberStatus::runsSwimscope)) {
         history.members.clear();
     }
     for (const Finding& finding : status.findings) {

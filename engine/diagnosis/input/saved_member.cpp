@@ -10,7 +10,7 @@ namespace swimscope::diagnosis {
 std::optional<SavedMember> saveMember(const MemberStatus& member, base::WallTime since,
                                       std::string successor) {
     base::Bytes meta = base::toBytes(member.identity()->meta());
-    if (member.isSwimscopeNode()) {
+    if (member.runsSwimscope()) {
         if (app_protocols::isSwimscope(meta)) {
             return std::nullopt;
         }

@@ -100,6 +100,13 @@ app_protocols::MemberRole ProductList::describeMember(base::BytesView meta) cons
     return {};
 }
 
+app_protocols::MemberRole ProductList::describeMember(const wire::Identity& node) const {
+    if (app_protocols::isInSwimscopeCluster(node)) {
+        return app_protocols::describeSwimscope(node.meta());
+    }
+    return describeMember(node.meta());
+}
+
 poller::DecodedStateRef ProductList::decodeState(const poller::MemberView& view,
                                                  std::string_view application,
                                                  std::size_t budget) const {
@@ -134,7 +141,7 @@ std::optional<base::Phrase> ProductList::describeJoinRestriction(
     const std::vector<poller::ViewRow>& members) const {
     std::optional<base::Phrase> restriction;
     for (const poller::ViewRow& row : members) {
-        const app_protocols::MemberRole role = describeMember(row.identity->meta());
+        const app_protocols::MemberRole role = describeMember(*row.identity);
         if (row.state != wire::NodeState::Alive || role.isSwimscope) {
             continue;
         }

@@ -35,6 +35,8 @@ public:
 
     /// Derives a node's product and role from its metadata.
     app_protocols::MemberRole describeMember(base::BytesView meta) const;
+    /// Also recognizes a node of a Swimscope cluster, whatever its metadata.
+    app_protocols::MemberRole describeMember(const wire::Identity& node) const;
     /// Returns the records of the first product that recognizes the response, or null. Unless
     /// `application` is kDetectApplication, only its products are tried. `budget` is in bytes.
     poller::DecodedStateRef decodeState(const poller::MemberView& view,

@@ -33,8 +33,8 @@ struct Recipient {
     auto operator<=>(const Recipient&) const = default;
 };
 
-/// Returns true if a broadcast to `peers` has the envelope by default. Swimscope nodes relay no
-/// other broadcast, and other programs cannot decode the envelope.
+/// Returns true if a member's message to `peers` has the envelope by default. It names the sender,
+/// and Swimscope nodes relay no other broadcast. Other programs cannot decode it.
 bool prefersEnvelope(const std::vector<Recipient>& peers);
 
 /// Returns the recipient for the node `name` in a cluster that runs `cluster`. The role can select

@@ -18,7 +18,8 @@ bool areCulpritsTested(const RuleContext& context, const Finding& finding, Predi
         // A failed poll does not excuse an alive node, because the fault can be its cause.
         const MemberStatus* status = findStatus(context.snapshot, node);
         const bool isAlive = status && status->verdict() == Verdict::Alive;
-        return !isAlive || status->isSwimscopeNode() || hasResult(node);
+        const bool isProbed = isAlive && !status->isSwimscopeNode() && node != context.store.self;
+        return !isProbed || hasResult(node);
     });
 }
 

@@ -139,7 +139,7 @@ void AppStateTracker::update(const Observations& observed, Evidence& evidence,
 void AppStateTracker::updateProduct(const poller::MemberView& view) {
     const Product* reported = &m_products.findProduct(view.state);
     const poller::ViewRow* sender = view.find(view.observer);
-    if (sender && app_protocols::isSwimscope(sender->identity->meta())) {
+    if (sender && app_protocols::isSwimscope(*sender->identity)) {
         if (&product() != &m_products.plain() || !m_votes.empty()) {
             return;
         }

@@ -208,6 +208,11 @@ bool trackConflict(const EvaluationInputs& inputs, const VerdictInputs& votes, R
     return inputs.now >= *tracking.conflictSince + timeout;
 }
 
+/// Returns true for a dead node that is not a visitor, such as a local node after Crash.
+bool isFailedMember(const base::Ref<NodeEvaluation>& evaluation) {
+    return evaluation && evaluation->verdict() == Verdict::Dead && !evaluation->isSwimscopeNode;
+}
+
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
     const Reachability* reach = update.reach;
     TrackingState& tracking = update.tracking;
@@ -234,7 +239,7 @@ VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& up
         votes.hasLeft = false;
         votes.reportsSelfAsLeft = false;
         tracking.wasLocalNode = true;
-    } else if (votes.responds) {
+    } else if (votes.responds || isFailedMember(update.lastKnown)) {
         tracking.wasLocalNode = false;
     } else if (tracking.wasLocalNode && isAbsentFromAllLists(votes)) {
         // The local node has not failed, even if no peer was running to receive its leave.
@@ -280,8 +285,9 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
         after.role = before->role();
         return;
     }
-    after.role = states.products().describeMember(update.identity->meta());
-    after.isSwimscopeNode = after.role->isSwimscope;
+    after.role = states.products().describeMember(*update.identity);
+    after.isSwimscopeNode =
+        after.role->isSwimscope && !app_protocols::isInSwimscopeCluster(*update.identity);
 }
 
 /// Returns true for a new node that only a stale member list has. The observer that reported the
@@ -728,10 +734,13 @@ void updateReapTime(const EvaluationInputs& inputs, const VerdictInputs& votes, 
     }
 }
 
-/// Marks the running local node and a stopped node of Swimscope. With raw metadata, nothing else
+/// Marks the running local node and a stopped visitor as visitors. With raw metadata, nothing else
 /// identifies their entries.
 void markSwimscopeNode(const EvaluationInputs& inputs, const VerdictInputs& votes,
                        RowUpdate& update) {
+    if (app_protocols::isInSwimscopeCluster(*update.identity)) {
+        return;
+    }
     const MemberStatus* before = update.before;
     const bool wasSwimscopeNode =
         before && before->isSwimscopeNode() && before->address() == update.identity->address();

@@ -290,8 +290,9 @@ bool MemberTracker::reuseEvaluation(const EvaluationInputs& inputs, std::size_t 
         }
     } else {
         MemberStatus status(newest->identity, other.evaluation());
-        if (!base::equal(newest->identity->meta(), other.identity()->meta()) ||
-            !isStillTriviallyAlive(inputs, row, status)) {
+        const bool hasSameRole = base::equal(newest->identity->meta(), other.identity()->meta()) &&
+                                 newest->identity->versions() == other.identity()->versions();
+        if (!hasSameRole || !isStillTriviallyAlive(inputs, row, status)) {
             return false;
         }
         if (m_hasBaseline) {

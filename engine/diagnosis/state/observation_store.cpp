@@ -28,6 +28,13 @@ bool assignIfChanged(T& field, const T& value) {
     return std::exchange(field, value) != value;
 }
 
+/// Returns true if the local node runs as an ordinary member instead of a visitor.
+bool isLocalNodeMember(const ObservationStore& store) {
+    const auto column = store.self.empty() ? std::nullopt : store.matrix.findObserver(store.self);
+    const poller::ViewRow* own = column ? store.matrix.view(*column)->find(store.self) : nullptr;
+    return own && app_protocols::isInSwimscopeCluster(*own->identity);
+}
+
 /// Stores one input. Each overload returns true if the input requires a new evaluation.
 struct InputVisitor {
     ObservationStore& store;
@@ -67,6 +74,10 @@ struct InputVisitor {
     bool operator()(poller::FetchFailed event) {
         if (event.name.empty()) {
             event.name = store.tracker.findUniqueMemberByAddress(event.address);
+        }
+        if (event.name == store.self && isLocalNodeMember(store)) {
+            // The poll began while the local node was frozen or had crashed.
+            return false;
         }
         if (!event.name.empty()) {
             store.rememberAddress(event.address);
@@ -183,6 +194,9 @@ struct InputVisitor {
     }
     bool operator()(const LocalNodeStarted& input) {
         store.self = input.name;
+        // The local node is not polled, so nothing else would end the failures of its last fault.
+        store.reachability.remove(input.name);
+        store.paths.remove(input.name);
         store.hasLocalNodeLeft = false;
         store.localPort.reset();
         store.unansweredProbes.clear();
@@ -485,6 +499,12 @@ bool mayThisHostBeCutOff(const ObservationStore& store) {
     return std::ranges::all_of(store.reachability.referenceNodes(), isSilent);
 }
 
+/// Returns true if the local node is an ordinary member, and a peer's host still responds, for
+/// example by refusing connections. The failure of all peers is then not a fault of this host.
+bool canLocalNodeReportAlone(const ObservationStore& store) {
+    return isLocalNodeMember(store) && !mayThisHostBeCutOff(store);
+}
+
 /// Returns true if the node's member list was fetched at or after `cutoff`, and the node still
 /// responds.
 bool hasCurrentView(const Reachability& reach, base::Instant cutoff) {
@@ -497,6 +517,9 @@ bool hasCurrentView(const Reachability& reach, base::Instant cutoff) {
 /// to have left.
 bool isLocalViewReliable(const ObservationStore& store, std::size_t column,
                          bool hasRespondingPeer) {
+    if (canLocalNodeReportAlone(store)) {
+        return true;
+    }
     const auto& rows = store.matrix.view(column)->rows;
     if (rows.size() <= 1) {
         return false;
@@ -671,6 +694,9 @@ std::optional<base::Instant> ObservationStore::connectionLostSince(base::Instant
     };
     const MemberStatuses& members = tracker.members();
     if (!self.empty() && std::none_of(members.begin(), members.end(), isExpectedPeer)) {
+        return std::nullopt;
+    }
+    if (canLocalNodeReportAlone(*this)) {
         return std::nullopt;
     }
     const base::Instant cutoff = freshnessCutoff(now);

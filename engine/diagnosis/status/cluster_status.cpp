@@ -26,7 +26,7 @@ std::vector<poller::MemberViewRef> ClusterStatus::applicationViews() const {
     std::vector<poller::MemberViewRef> views;
     for (std::size_t i = 0; i < matrix.observers().size(); ++i) {
         const MemberStatus* member = find(matrix.observers()[i].text());
-        if (matrix.isResponding(i) && !(member && member->isSwimscopeNode())) {
+        if (matrix.isResponding(i) && !(member && member->runsSwimscope())) {
             views.push_back(matrix.view(i));
         }
     }

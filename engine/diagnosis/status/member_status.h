@@ -84,8 +84,8 @@ struct NodeEvaluation {
     base::Shared<app_protocols::MemberRole> role;
     /// The user has acknowledged that the node is dead. The verdict is not affected.
     bool isAcknowledged = false;
-    /// True if the member is the embedded node of this or another Swimscope instance. Such a node
-    /// is never reported as faulty.
+    /// True for a Swimscope node in another program's cluster; see app_protocols::ClusterRole. Such
+    /// a node is never reported as faulty.
     bool isSwimscopeNode = false;
     /// The status in Serf's member list, if there is one.
     std::optional<SerfStatus> serfStatus;
@@ -146,6 +146,8 @@ public:
     const base::Shared<app_protocols::MemberRole>& role() const { return m_evaluation->role; }
     bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
     bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
+    /// Returns true for a visitor, and for a Swimscope node in a Swimscope cluster.
+    bool runsSwimscope() const { return isSwimscopeNode() || role()->isSwimscope; }
     std::optional<SerfStatus> serfStatus() const { return m_evaluation->serfStatus; }
     const base::Shared<app_protocols::Tags>& productTags() const {
         return m_evaluation->productTags;

@@ -235,7 +235,7 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
 
 Phrase describeOnlyNode(const ClusterStatus& status) {
     for (const MemberStatus& member : status.members) {
-        if (member.isSwimscopeNode() && member.verdict() == Verdict::Alive) {
+        if (member.runsSwimscope() && member.verdict() == Verdict::Alive) {
             return phrase("other nodes can join at {0}", member.address().toString());
         }
     }

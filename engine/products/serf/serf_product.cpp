@@ -99,8 +99,8 @@ std::unique_ptr<app_protocols::AppProtocol> SerfProduct::makeProtocol(
 
 bool SerfProduct::runsOnSender(const poller::MemberView& view) const {
     const poller::ViewRow* sample = view.find(view.observer);
-    for (auto row = view.rows.begin();
-         !sample || app_protocols::isSwimscope(sample->identity->meta()); ++row) {
+    for (auto row = view.rows.begin(); !sample || app_protocols::isSwimscope(*sample->identity);
+         ++row) {
         if (row == view.rows.end()) {
             return false;
         }

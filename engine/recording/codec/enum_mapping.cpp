@@ -560,6 +560,8 @@ std::optional<pb::JoinRiskKind> toWire(events::JoinRisk::Kind value) {
             return pb::JOIN_RISK_KIND_LOOPBACK_EXPOSURE;
         case events::JoinRisk::Kind::OtherCluster:
             return pb::JOIN_RISK_KIND_OTHER_CLUSTER;
+        case events::JoinRisk::Kind::DefaultName:
+            return pb::JOIN_RISK_KIND_DEFAULT_NAME;
     }
     return std::nullopt;
 }
@@ -598,6 +600,10 @@ std::optional<pb::ConnectionKind> toWire(events::ConnectionState::Kind value) {
             return pb::CONNECTION_KIND_LEFT;
         case events::ConnectionState::Kind::Reconnecting:
             return pb::CONNECTION_KIND_RECONNECTING;
+        case events::ConnectionState::Kind::Crashed:
+            return pb::CONNECTION_KIND_CRASHED;
+        case events::ConnectionState::Kind::Frozen:
+            return pb::CONNECTION_KIND_FROZEN;
     }
     return std::nullopt;
 }

@@ -40,7 +40,7 @@ void NodeSummarizer::update(base::WallTime now, base::Instant instant,
                             const ClusterNodes::Exceptions& exceptions) {
     m_instant = instant;
     m_hasOnlySwimscopeNodes =
-        std::ranges::all_of(status.members, &diagnosis::MemberStatus::isSwimscopeNode);
+        std::ranges::all_of(status.members, &diagnosis::MemberStatus::runsSwimscope);
     std::vector<std::string> changed;
     assignAndListChanges(m_successors, status.successors, changed);
     assignAndListChanges(m_exceptions, exceptions, changed);

@@ -84,7 +84,7 @@ events::MessageRequest toMessageRequest(const SendCommand& send,
     return {.delivery = send.reliable ? events::Delivery::Reliable : events::Delivery::BestEffort,
             .payload = send.payload,
             .recipients = std::move(recipients),
-            .envelope = send.envelope,
+            .envelope = *send.envelope,
             .contentType = send.contentType};
 }
 
@@ -148,6 +148,8 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
 base::Status CommandRunner::checkAndExecute(SessionCommand command) {
     if (auto* broadcast = std::get_if<BroadcastCommand>(&command)) {
         chooseEnvelope(*broadcast);
+    } else if (auto* send = std::get_if<SendCommand>(&command)) {
+        chooseEnvelope(*send);
     }
     std::optional<events::MessageRecord> sent = describeSentMessage(m_id, command);
     const bool sendsMessage = sent.has_value();
@@ -180,7 +182,25 @@ void CommandRunner::chooseEnvelope(BroadcastCommand& broadcast) {
     broadcast.envelope = diagnosis::prefersEnvelope({peers.begin(), peers.end()});
 }
 
+void CommandRunner::chooseEnvelope(SendCommand& send) {
+    if (send.envelope.has_value()) {
+        return;
+    }
+    send.envelope = false;
+    if (m_modes.isAdmitted()) {
+        const std::set<diagnosis::Recipient> peer = findRecipients(send.node);
+        const swim::PayloadLimits limits = localNode().payloadLimits().envelope;
+        send.envelope = diagnosis::prefersEnvelope({peer.begin(), peer.end()}) &&
+                        limits.check(send.payload.size(), send.reliable);
+    }
+}
+
 base::Status CommandRunner::checkMode(const SessionCommand& command, bool sendsMessage) {
+    const bool usesLocalNode =
+        sendsMessage || needsJoinMode(command) || std::holds_alternative<PingCommand>(command);
+    if (usesLocalNode && m_modes.supervisor() && m_modes.supervisor()->hasFault()) {
+        return base::Error{m_outbox.connection().text};
+    }
     const bool isGossip = sendsMessage && !std::holds_alternative<SendCommand>(command);
     if (!m_modes.supervisor() && (isGossip || needsJoinMode(command))) {
         return base::Error{
@@ -291,6 +311,18 @@ base::Status CommandRunner::execute(const LeaveCommand&) {
     return {};
 }
 
+base::Status CommandRunner::execute(const SetFaultCommand& command) {
+    if (!m_modes.supervisor()) {
+        return base::Error{
+            base::phrase("This command requires Join mode. Run \"mode join\" first.")};
+    }
+    base::Status status = m_modes.supervisor()->setFault(m_now, command.fault);
+    if (status) {
+        reportSuccess(m_outbox.connection().text);
+    }
+    return status;
+}
+
 base::Status CommandRunner::execute(const MembersCommand&) {
     m_monitor.analyzer().evaluate(m_now);
     events::MemberListing listing = m_modes.memberListing();
@@ -321,8 +353,8 @@ std::set<diagnosis::Recipient> CommandRunner::findRecipients(
         if (!isRecipient) {
             continue;
         }
-        recipients.insert(diagnosis::findRecipient(
-            products::all(), cluster, name, products::all().describeMember(peer.identity->meta())));
+        recipients.insert(diagnosis::findRecipient(products::all(), cluster, name,
+                                                   products::all().describeMember(*peer.identity)));
     }
     return recipients;
 }
@@ -343,7 +375,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
                                  member ? *member->role() : app_protocols::MemberRole());
     app_protocols::AppOptions options;
     options.nodeName = m_settings.get().name;
-    options.seed = send.envelope ? m_environment.drawSeed() : 0;
+    options.seed = *send.envelope ? m_environment.drawSeed() : 0;
     const auto protocol = app_protocols::makePlainProtocol(options);
     events::PreparedMessage prepared = events::prepareMessage(
         toMessageRequest(send, {recipient}),

@@ -46,6 +46,7 @@ private:
     base::Status checkMode(const SessionCommand& command, bool sendsMessage);
     /// Decides whether a broadcast has an envelope, unless the user has decided.
     void chooseEnvelope(BroadcastCommand& broadcast);
+    void chooseEnvelope(SendCommand& send);
     /// Allows the poller to contact the addresses that the user has entered in `command`.
     base::Status allowEnteredAddresses(const SessionCommand& command);
 
@@ -73,6 +74,7 @@ private:
     base::Status execute(const RefreshCommand&);
     base::Status execute(const ApproveCommand&);
     base::Status execute(const CaptureCommand& command);
+    base::Status execute(const SetFaultCommand& command);
     base::Status execute(const WatchCommand& watch);
     base::Status execute(const poller::PollerCommand& command);
 

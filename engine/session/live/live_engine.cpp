@@ -68,7 +68,9 @@ void LiveEngine::drain(base::Instant now) {
         m_keys.handlePolls(now, output);
         m_modes.handlePolls(now, output.inputs);
         if (LocalNode* node = m_modes.localNode()) {
-            node->injectGossip(now, output.gossip);
+            if (!m_modes.supervisor()->hasFault()) {
+                node->injectGossip(now, output.gossip);
+            }
             const bool wasActive = node->drain(now, isIdle(now));
             if (wasActive) {
                 m_lastActivity = now;

@@ -27,7 +27,7 @@ std::optional<base::Endpoint> findNameOwner(const std::string& name,
     }
     const bool responds =
         member->verdict() == diagnosis::Verdict::Alive && !member->nodeVerdict().indirect;
-    if (!responds || app_protocols::isSwimscope(member->identity()->meta())) {
+    if (!responds || app_protocols::isSwimscope(*member->identity())) {
         return std::nullopt;
     }
     return member->address();
@@ -211,7 +211,7 @@ void ModeMachine::tick(base::Instant now) {
     const auto* owner = observing && observing->waitsForName
                             ? m_monitor.status().find(m_config.settings.name)
                             : nullptr;
-    if (owner && owner->isSwimscopeNode() && owner->verdict() == diagnosis::Verdict::Left) {
+    if (owner && owner->runsSwimscope() && owner->verdict() == diagnosis::Verdict::Left) {
         (void)enterJoinMode(now, std::nullopt);
     }
     m_monitor.analyzer().apply(now,

@@ -88,7 +88,7 @@ GossipedMessage describeGossipedMessage(const swim::Node& node, swim::CommandId 
     GossipedMessage gossip{id, delivery, bytes};
     forEachLivePeer(node, [&gossip](const swim::Identity& peer) {
         gossip.recipients.emplace_back(peer.name());
-        if (app_protocols::isSwimscope(peer.meta()) || hasDemoIdentity(peer.name(), peer.meta())) {
+        if (app_protocols::isSwimscope(peer) || hasDemoIdentity(peer.name(), peer.meta())) {
             gossip.swimscopeNodes.emplace(peer.name());
         }
     });
@@ -109,7 +109,7 @@ std::vector<std::string> findQueryRecipients(const swim::Node& node,
     }
     if (query.nodes.empty()) {
         forEachLivePeer(node, [&](const swim::Identity& peer) {
-            if (!app_protocols::isSwimscope(peer.meta()) && hasQueriedTags(peer, query)) {
+            if (!app_protocols::isSwimscope(peer) && hasQueriedTags(peer, query)) {
                 names.emplace_back(peer.name());
             }
         });

@@ -14,7 +14,7 @@ std::optional<events::MessageRecord> describeSentMessage(swim::CommandId id,
         sent.commandId = send->group == 0 ? id : send->group;
         sent.delivery = send->reliable ? Delivery::Reliable : Delivery::BestEffort;
         sent.addressees = {send->node};
-        header.hasEnvelope = send->envelope;
+        header.hasEnvelope = send->envelope.value_or(false);
         payload = send->payload;
     } else if (const auto* broadcast = std::get_if<BroadcastCommand>(&command)) {
         sent.delivery = Delivery::Broadcast;

@@ -74,7 +74,7 @@ constexpr auto findLast(AccessMode) {
     return AccessMode::Join;
 }
 constexpr auto findLast(events::JoinRisk::Kind) {
-    return events::JoinRisk::Kind::OtherCluster;
+    return events::JoinRisk::Kind::DefaultName;
 }
 constexpr auto findLast(KeysCommand::Action) {
     return KeysCommand::Action::Remove;
@@ -289,7 +289,10 @@ void map(Mapper& mapper, pb::SendCommand& pb, SendCommand& value) {
     MAP_FIELD(node, node);
     MAP_FIELD(content_type, contentType);
     MAP_FIELD(reliable, reliable);
-    MAP_FIELD(envelope, envelope);
+    if (mapper.isDecoding) {
+        value.envelope.reset();
+    }
+    MAP_IF_PRESENT(MAP_FIELD, envelope, envelope);
     MAP_FIELD(group, group);
     MAP_IF_PRESENT(MAP_NESTED, address, address);
     mapData(mapper, value.payload);
@@ -377,8 +380,8 @@ void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {
 }
 
 void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
-    // A remote session takes no CaptureCommand.
-    static_assert(std::variant_size_v<SessionCommand> == 24, "Map the new command");
+    // A remote session takes no CaptureCommand and no SetFaultCommand.
+    static_assert(std::variant_size_v<SessionCommand> == 25, "Map the new command");
     MAP_ALTERNATIVE(join, JoinCommand);
     MAP_ALTERNATIVE(leave, LeaveCommand);
     MAP_ALTERNATIVE(members, MembersCommand);

@@ -26,7 +26,8 @@ bool canRunRemotely(const SessionCommand& command) {
                         std::get_if<poller::StopPolling>(polling);
     const bool isProbe =
         std::get_if<poller::SampleGossip>(polling) || std::get_if<poller::CheckEndpoint>(polling);
-    return !polling || isPoll || isProbe;
+    const bool isFault = std::holds_alternative<SetFaultCommand>(command);
+    return polling ? isPoll || isProbe : !isFault;
 }
 
 std::unique_ptr<Recorder> makeRecorder(const LiveSettings& settings) {

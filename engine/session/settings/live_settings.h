@@ -31,7 +31,8 @@ inline constexpr const char* kRaftApiOff = "off";
 enum class JoinConfirmation : std::uint8_t {
     /// A join with a specific risk. A command line is explicit enough for any other join.
     Risks,
-    /// Also a join of a known product outside loopback, because one click can start it.
+    /// Also a join of a known product outside loopback, because one click can start it, and a join
+    /// of a Swimscope cluster without a name.
     Products,
     /// Every join through seeds.
     Always,
@@ -138,8 +139,8 @@ struct LiveSettings {
     bool verifyOutgoing = true;
     app_protocols::Tags tags;
     /// Raw metadata of the local node, at most 512 bytes. If set, it is sent unchanged, even if it
-    /// is empty. The `swimscope` tag, which normally identifies the node as a Swimscope instance,
-    /// is then not added.
+    /// is empty. The `swimscope` tag, which identifies a visitor as a Swimscope instance, is then
+    /// not added.
     std::optional<base::Bytes> meta;
     /// Allows tags that make Consul or Nomad agents treat the local node as one of their servers.
     bool allowServerTags = false;
@@ -175,6 +176,9 @@ base::Status checkName(const std::string& name);
 /// Returns "swimscope-HOST". Serf, Consul and Nomad default to the bare host name, which must stay
 /// available to an agent on this host.
 std::string defaultNodeName();
+/// Returns "HOST-PORT", the name that the GUI suggests in a Swimscope cluster. The port makes the
+/// name unique on this host.
+std::string suggestNodeName(std::uint16_t port);
 /// Returns where the first node of a cluster listens by default, as in "10.0.0.5:7946 (eth0)".
 /// Omits a `port` of 0.
 std::vector<std::string> describeListenAddresses(std::uint16_t port);

@@ -563,7 +563,8 @@ ChoiceFormat<Risk> makeRiskFormat() {
              {"crash", Risk::Crash},
              {"tag-effect", Risk::TagEffect},
              {"loopback-exposure", Risk::LoopbackExposure},
-             {"other-cluster", Risk::OtherCluster}}};
+             {"other-cluster", Risk::OtherCluster},
+             {"default-name", Risk::DefaultName}}};
 }
 
 /// Returns the risks that --force accepts.

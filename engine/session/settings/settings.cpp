@@ -162,6 +162,12 @@ std::string defaultNodeName() {
     return host.empty() ? "swimscope" : "swimscope-" + host;
 }
 
+std::string suggestNodeName(std::uint16_t port) {
+    const std::string host = platform::hostName();
+    const std::string label = host.substr(0, host.find('.'));
+    return (label.empty() ? "node" : label) + "-" + std::to_string(port);
+}
+
 void addSeeds(LiveSettings& settings, const std::vector<std::string>& seeds) {
     for (const std::string& seed : seeds) {
         std::erase(settings.seeds, seed);

@@ -61,6 +61,7 @@ void BannerController::addButtons(PageNavigator& navigator) {
     m_observe = m_connection->addButton("observeInstead", tr("Observe"));
     m_diagnose = m_connection->addButton("diagnose", tr("Diagnose"));
     m_edit = m_connection->addButton("editConnection", tr("Edit connection…"));
+    m_endFault = m_connection->addButton("endFault", {});
     m_showHistory = new QAction(tr("Show saved history"), this);
     m_observeSaved = new QAction(tr("Observe saved cluster"), this);
     m_noResponse.addButton("Retry", *m_retry);
@@ -74,6 +75,8 @@ void BannerController::addButtons(PageNavigator& navigator) {
     m_noResponse.addButton("History", *m_showHistory);
 
     connect(m_retry, &QAction::triggered, this, &BannerController::retry);
+    connect(m_endFault, &QAction::triggered, this,
+            [this] { m_bridge.submit(session::SetFaultCommand{}); });
     connect(m_reconnect, &QAction::triggered, this,
             [this] { m_connections.reconnect(m_connections.clusterProfile().settings); });
     connect(m_join, &QAction::triggered, this,
@@ -186,13 +189,17 @@ Banner::Message BannerController::describeJoin() const {
         case Kind::Refused:
             return {Banner::Severity::Warning, tr("Not joined"), reason};
         case Kind::Alone:
-            // The headline of a cluster without other nodes has the address to join.
-            if (m_bridge.liveHeadline().health() == diagnosis::Health::Alone) {
+            // The headline has the address to join, or else what has happened to the peers.
+            if (m_bridge.liveHeadline().health() == diagnosis::Health::Alone ||
+                m_bridge.liveHeadline().isAlarm()) {
                 return {};
             }
             return {Banner::Severity::Info, {}, reason};
         case Kind::Offline:
             return {Banner::Severity::Warning, tr("No network"), reason};
+        case Kind::Crashed:
+        case Kind::Frozen:
+            return {Banner::Severity::Warning, {}, reason};
         case Kind::Left:
             return {Banner::Severity::Info, tr("Disconnected"), reason};
         default:
@@ -249,6 +256,9 @@ void BannerController::refresh() {
     m_diagnose->setVisible(failure != nullptr && !m_status.isDemo());
     m_join->setVisible(isRefused && m_status.connectionState().plan->needsConsent());
     m_observe->setVisible(isRefused);
+    const bool isFrozen = m_status.connectionState().kind == events::ConnectionState::Kind::Frozen;
+    m_endFault->setText(isFrozen ? tr("Resume") : tr("Restart"));
+    m_endFault->setVisible(m_status.hasLocalFault());
     m_reconnect->setVisible(canReconnect());
     m_approve->setVisible(m_status.awaitsApproval());
     if (m_status.connectionState().approval == events::ConnectionState::Approval::Upload) {

@@ -54,6 +54,7 @@ private:
     Banner* m_connection;
     Banner* m_notice;
     NoResponseView& m_noResponse;
+    QAction* m_endFault;
     QAction* m_retry;
     QAction* m_reconnect;
     QAction* m_approve;

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/app_protocols/member_role.h"
 #include "engine/app_protocols/payload/payload.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_check.h"
@@ -49,6 +51,7 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
             !m_bridge.status().clock().isReplaying()) {
             checkForReplacedCluster();
             rememberClusterSize();
+            rememberFounder();
         }
     });
     // A dialog must not open while the bridge is still completing the shutdown.
@@ -136,7 +139,8 @@ bool ConnectionController::approveCommand(ClusterProfile& cluster, QWidget& pare
 }
 
 QString ConnectionController::clusterName() const {
-    return profileDisplayName(m_cluster);
+    const bool isNamedByFounder = m_cluster.name.isEmpty() && !m_storedDetails.founder.isEmpty();
+    return isNamedByFounder ? m_storedDetails.founder : profileDisplayName(m_cluster);
 }
 
 bool ConnectionController::wouldEndMonitoring(const ClusterProfile& cluster) const {
@@ -219,7 +223,8 @@ StartResult ConnectionController::replaceSession(const ClusterProfile& cluster) 
     m_joinConsent = m_cluster.settings.joinConsent.value_or(JoinConsent());
     m_requestedMode = cluster.settings.mode;
     m_observeMode = m_requestedMode == AccessMode::Join ? AccessMode::Observe : m_requestedMode;
-    m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach();
+    m_awaitsResponse = cluster.settings.hasSeeds() || cluster.settings.attach() ||
+                       cluster.settings.startsCluster();
     m_previousPeers = isSameCluster ? previousPeers : NodeNames();
     m_storedDetails = {};
     Q_EMIT started(isSameCluster);
@@ -276,12 +281,32 @@ void ConnectionController::rememberClusterSize() {
     if (count == 0 || (!isNewProduct && !isNewSize)) {
         return;
     }
-    m_storedDetails = {.product = product, .nodeCount = count};
+    m_storedDetails.product = product;
+    m_storedDetails.nodeCount = count;
     m_nextSizeUpdate.setRemainingTime(kSizeUpdateInterval);
     editRecentDetails([&](RecentDetails& details) {
         details.product = product;
+        // Another cluster may run at the same address by now.
+        details.founder = m_storedDetails.founder;
         details.nodeCount = count;
     });
+}
+
+void ConnectionController::rememberFounder() {
+    const diagnosis::ClusterStatusRef& status = m_bridge.findings().status();
+    if (!status || !m_storedDetails.founder.isEmpty() || status->at == m_searchedStatusTime) {
+        return;
+    }
+    m_searchedStatusTime = status->at;
+    for (const diagnosis::MemberStatus& member : status->members) {
+        if (app_protocols::isFounder(*member.identity())) {
+            m_storedDetails.founder = TextFormat::escapeName(std::string(member.name()));
+            editRecentDetails(
+                [this](RecentDetails& details) { details.founder = m_storedDetails.founder; });
+            Q_EMIT nameChanged();
+            return;
+        }
+    }
 }
 
 std::optional<base::Bytes> ConnectionController::findTypedMetadata() {

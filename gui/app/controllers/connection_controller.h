@@ -42,7 +42,7 @@ public:
 
     /// Returns the profile of the latest session, or a default profile before the first.
     const ClusterProfile& clusterProfile() const { return m_cluster; }
-    /// Returns the profile's name, falling back to its label or first seed.
+    /// Returns the profile's name, falling back to the founder, the label or the first seed.
     QString clusterName() const;
     /// Returns the details of the current cluster that confirmation dialogs show.
     ConfirmationContext confirmationContext() const;
@@ -105,6 +105,8 @@ Q_SIGNALS:
     /// Emitted after started(true) if the seeds turn out to have none of the earlier nodes.
     void clusterReplaced();
     void diagnosingChanged();
+    /// clusterName() has changed during a session.
+    void nameChanged();
 
 private:
     void connectDialogSignals(ConnectionDialog& dialog);
@@ -138,6 +140,8 @@ private:
     /// Applies `edit` to the recent entry of the current cluster, if there is one.
     void editRecentDetails(const std::function<void(RecentDetails&)>& edit);
     void rememberClusterSize();
+    /// Names a Swimscope cluster after its first node, also once that node has stopped.
+    void rememberFounder();
     std::optional<base::Bytes> findTypedMetadata();
     /// Returns the nodes in the table without the local node.
     NodeNames listPeers() const;
@@ -166,8 +170,10 @@ private:
     bool m_awaitsResponse = false;
     /// The peers of the previous session, until the current one has listed a running peer.
     NodeNames m_previousPeers;
-    /// The product and the size that this session has stored last.
+    /// The product, the size and the founder that this session has stored last.
     RecentDetails m_storedDetails;
+    /// The time of the last status in which rememberFounder() has searched.
+    base::Instant m_searchedStatusTime;
     /// Limits the writes to the settings while nodes join and leave.
     QDeadlineTimer m_nextSizeUpdate;
     /// Keys that have worked, by describeTarget(). They are never saved.

@@ -65,8 +65,11 @@ void JoinPrompt::update() {
 
 void JoinPrompt::accept() {
     const JoinConsent edits = m_dialog->edits();
-    const std::optional<std::string> name = m_dialog->editedName();
-    if (name) {
+    std::optional<std::string> name = m_dialog->editedName();
+    if (m_plan.hasRisk(events::JoinRisk::Kind::DefaultName)) {
+        // The name is not remembered, because the next window on this host needs another one.
+        name = name.value_or(m_plan.name);
+    } else if (name) {
         Q_EMIT renamed(*name);
     }
     const session::AcceptJoinCommand consent{m_plan.openRisks(), edits.meta, edits.ackPayload,

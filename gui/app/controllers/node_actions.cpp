@@ -10,6 +10,7 @@
 #include <chrono>
 #include <utility>
 
+#include "gui/app/controllers/local_fault_actions.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/app/window/window_widgets.h"
@@ -20,6 +21,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/keys_dialog.h"
+#include "gui/pages/nodes/local_node_section.h"
 #include "gui/pages/nodes/metadata_dialog.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/row_menu.h"
@@ -85,13 +87,15 @@ NodeActions::NodeActions(SessionBridge& bridge, WindowMenus& menus, const Window
                                         [this] { editMetadata(); });
     m_changeKeys =
         menus.createAction({"actionChangeKeys", tr("Change keys…")}, [this] { changeKeys(); });
+    m_faults = new LocalFaultActions(bridge, menus, this);
     // Buttons show the icon text.
     m_ping->setIconText(tr("Ping"));
     m_message->setIconText(tr("Send message"));
     m_editMetadata->setIconText(tr("Edit metadata…"));
     m_changeKeys->setIconText(tr("Keys…"));
     widgets.pages->nodes().setPeerActions(*m_ping, *m_message);
-    widgets.pages->nodes().setLocalNodeActions(*m_editMetadata, *m_changeKeys);
+    widgets.pages->nodes().setLocalNodeActions(
+        {*m_editMetadata, *m_changeKeys, m_faults->crash(), m_faults->freeze()});
 
     connect(&m_widgets.pages->compare(), &ComparePage::fetchRequested, this,
             [this](const QString& address) {
@@ -154,16 +158,18 @@ void NodeActions::updateActions() {
     const QString noLocalNode =
         reasonIf(local == nullptr || !local->isLocal || status.isObserving(),
                  tr("Only Join mode has a local node"));
+    const QString faulted =
+        reasonIf(status.hasLocalFault(), translatePhrase(status.connectionState().text));
 
     setDisabledReason(*m_showDetails, noNode);
     setDisabledReason(*m_showInNodes, noNode);
     setDisabledReason(*m_showInMemberViews, firstReason({noNode, notPolled}));
     setDisabledReason(*m_fetch, firstReason({noNode, noAddress, noSession}));
     setDisabledReason(*m_copyAddress, firstReason({noNode, noAddress}));
-    setDisabledReason(*m_ping, noPing);
+    setDisabledReason(*m_ping, firstReason({noPing, faulted}));
     setDisabledReason(*m_message, firstReason({noPeer, status.readOnlyReason()}));
-    setDisabledReason(*m_changeKeys, firstReason({noSession, noLocalNode}));
-    setDisabledReason(*m_editMetadata, firstReason({noSession, noLocalNode}));
+    setDisabledReason(*m_changeKeys, firstReason({noSession, faulted, noLocalNode}));
+    setDisabledReason(*m_editMetadata, firstReason({noSession, faulted, noLocalNode}));
 }
 
 void NodeActions::fillRowMenu(QMenu* menu, const TablePage* page) {
@@ -206,6 +212,10 @@ void NodeActions::addToRowMenu(QMenu& menu) {
     menu.addActions({m_fetch, m_copyAddress});
     menu.addSeparator();
     menu.addActions({m_ping, m_message});
+    if (target() && target() == m_bridge.status().nodeName()) {
+        menu.addSeparator();
+        menu.addActions({&m_faults->crash(), &m_faults->freeze()});
+    }
 }
 
 void NodeActions::addAcknowledgeActions(QMenu& menu, const NodeNames& names) {

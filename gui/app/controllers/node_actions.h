@@ -13,6 +13,7 @@ class QMenu;
 
 namespace swimscope::gui {
 
+class LocalFaultActions;
 class MetadataDialog;
 class PageNavigator;
 class SessionBridge;
@@ -75,6 +76,7 @@ private:
     QAction* m_message;
     QAction* m_editMetadata;
     QAction* m_changeKeys;
+    LocalFaultActions* m_faults;
 
     /// The latest command of each kind. The results of earlier ones are not shown.
     PendingCommand m_pingCommand;

@@ -27,10 +27,11 @@ namespace swimscope::gui {
 namespace {
 
 diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Product& cluster) {
-    const bool hasRole = !app_protocols::isSwimscope(record.meta());
+    const wire::Identity& node = *record.status.identity();
+    const bool hasRole = !app_protocols::isSwimscope(node);
     return diagnosis::findRecipient(
         products::all(), cluster, record.name().wireBytes(),
-        hasRole ? *record.status.role() : products::all().describeMember(record.meta()));
+        hasRole ? *record.status.role() : products::all().describeMember(node));
 }
 
 /// Returns RecipientScope::route. A digest keeps the route's command out of saved messages.

@@ -43,6 +43,7 @@ ClusterTitle::ClusterTitle(SessionBridge& bridge, const WindowWidgets& parts,
     onWidgetEvents(window, {QEvent::Resize}, [this] { refreshButton(); });
     connect(&bridge.findings(), &FindingsModel::statusUpdated, this,
             &ClusterTitle::onStatusEvaluated);
+    connect(&connections, &ConnectionController::nameChanged, this, &ClusterTitle::refresh);
 }
 
 QString ClusterTitle::name() const {

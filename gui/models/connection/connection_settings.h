@@ -73,6 +73,11 @@ struct ConnectionSettings : session::LiveSettings {
 
     events::Capabilities capabilities() const;
     bool hasSeeds() const { return !seeds.empty() || kube(); }
+    /// Returns true if the local node is the first node of a new cluster.
+    bool startsCluster() const {
+        const bool isOtherSource = attach() || file() || isDemo();
+        return mode == AccessMode::Join && !hasSeeds() && !isOtherSource;
+    }
     /// Identifies what the session runs with the user's credentials: via(), or kubectl with its
     /// context and target. Returns an empty string if the session runs no command.
     std::string remoteCommand() const;

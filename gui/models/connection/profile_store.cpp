@@ -243,6 +243,9 @@ QString profileDisplayName(const ClusterProfile& cluster) {
     if (settings.kube()) {
         return TextFormat::escapeName(settings.kube()->target);
     }
+    if (settings.startsCluster()) {
+        return TextFormat::escapeName(settings.name);
+    }
     return settings.seeds.empty() ? QString() : QString::fromStdString(settings.seeds.front());
 }
 

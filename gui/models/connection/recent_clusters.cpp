@@ -34,6 +34,9 @@ bool isSameCluster(const RecentCluster& a, const RecentCluster& b) {
     if (a.settings.attach() && a.name != b.name) {
         return false;
     }
+    if (a.settings.startsCluster() && a.settings.name != b.settings.name) {
+        return false;
+    }
     return describeTarget(a.settings) == describeTarget(b.settings);
 }
 
@@ -66,6 +69,8 @@ QList<RecentCluster> RecentClusters::list(int maxCount) const {
                 continue;
             }
             copyProfileFields(recent, *profile);
+        } else if (!recent.details.founder.isEmpty()) {
+            recent.name = recent.details.founder;
         }
         all << recent;
     }
@@ -146,6 +151,7 @@ void RecentClusters::restore() {
             recent.settings.approveCommand();
         }
         recent.details.product = SettingsFile::value(recentKey(i, "product")).toString();
+        recent.details.founder = SettingsFile::value(recentKey(i, "founder")).toString();
         recent.details.nodeCount = SettingsFile::value(recentKey(i, "nodes")).toInt();
         if (const QVariant meta = SettingsFile::value(recentKey(i, "joinMeta")); meta.isValid()) {
             recent.details.joinMeta = base::toBytes(toBytesView(meta.toByteArray()));
@@ -175,6 +181,9 @@ void RecentClusters::save() const {
             values[recentKey(i, "commandApproved")] = !recent.settings.needsApproval();
             values[recentKey(i, "product")] = recent.details.product;
             values[recentKey(i, "nodes")] = recent.details.nodeCount;
+            if (!recent.details.founder.isEmpty()) {
+                values[recentKey(i, "founder")] = recent.details.founder;
+            }
             if (recent.details.joinMeta) {
                 values[recentKey(i, "joinMeta")] = toByteArray(*recent.details.joinMeta);
             }
@@ -210,6 +219,9 @@ QString accessModeLabel(AccessMode mode) {
 }
 
 QString accessModeLabel(const ConnectionSettings& settings) {
+    if (settings.startsCluster()) {
+        return RecentClusters::tr("Start");
+    }
     return settings.attach() ? RecentClusters::tr("Attach") : accessModeLabel(settings.mode);
 }
 

@@ -17,6 +17,8 @@ struct RecentDetails {
     QString product{};
     /// Number of running nodes without the local node, or 0 if it is unknown.
     int nodeCount = 0;
+    /// The name of the first node of a Swimscope cluster, escaped for display. Otherwise empty.
+    QString founder{};
     /// The metadata from the join dialog. It only prefills that dialog, and is no consent.
     std::optional<base::Bytes> joinMeta{};
 };
@@ -69,7 +71,7 @@ private:
 QString formatTimeAgo(std::optional<base::WallTime> time, base::WallTime now);
 /// Returns the translated name of an access mode.
 QString accessModeLabel(AccessMode mode);
-/// Like the overload above, but returns "Attach" for the settings of an attached session.
+/// Like the overload above, but returns "Attach" for an attached session and "Start" for a founder.
 QString accessModeLabel(const ConnectionSettings& settings);
 
 }  // namespace swimscope::gui

@@ -79,7 +79,10 @@ TagStatistics collectTagStatistics(const NodeStore& store) {
         runningCount += isRunning ? 1U : 0U;
         builds.add(record.status.role()->version, isRunning);
         for (const auto& [key, value] : record.tags) {
-            tallies[key].add(value, isRunning);
+            // The marker is not the user's data, and the Version column has its value.
+            if (key != app_protocols::kSwimscopeTag) {
+                tallies[key].add(value, isRunning);
+            }
         }
     }
     std::vector<std::pair<TagRank, std::string_view>> ranked;

@@ -76,6 +76,12 @@ bool SessionStatus::isMember() const {
     return m_phase == Phase::Joined && (kind == Kind::Joined || kind == Kind::Alone);
 }
 
+bool SessionStatus::hasLocalFault() const {
+    using Kind = events::ConnectionState::Kind;
+    const Kind kind = m_connectionState.kind;
+    return m_phase == Phase::Joined && (kind == Kind::Crashed || kind == Kind::Frozen);
+}
+
 bool SessionStatus::isJoinRefused() const {
     return m_phase == Phase::Joined &&
            m_connectionState.kind == events::ConnectionState::Kind::Refused;

@@ -56,6 +56,8 @@ public:
     /// Returns true if peers list the local node or it is alone in the cluster. False while joining
     /// or after a refused join.
     bool isMember() const;
+    /// Returns true while the user has crashed or frozen the local node.
+    bool hasLocalFault() const;
     bool isJoinRefused() const;
     /// Returns true once a node has responded, or if the session needs no response: a
     /// recording, an attached service or the first node of a new cluster.
@@ -76,6 +78,7 @@ public:
     /// Returns true for the demo cluster, whose session is not saved in the history folder or as a
     /// recent connection.
     bool isDemo() const { return m_settings.isDemo(); }
+    bool isRemote() const { return m_settings.isRemote(); }
     events::SendContext sendContext() const;
     const RemoteStatus& remote() const { return m_remote; }
     bool awaitsApproval() const {

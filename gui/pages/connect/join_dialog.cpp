@@ -150,7 +150,12 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
         auto* enter = new QShortcut(field);
         enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
         enter->setContext(Qt::WidgetShortcut);
-        connect(enter, &QShortcut::activated, this, [this] { focusConfirmButton(); });
+        connect(enter, &QShortcut::activated, this, [this] {
+            focusConfirmButton();
+            if (auto* join = qobject_cast<QPushButton*>(focusWidget()); join && asksOnlyForName()) {
+                join->click();
+            }
+        });
     }
     onWidgetEvents(*this, {QEvent::Resize}, [this] { keepAboveScreenBottom(*this); });
     // By default, Qt limits a new window to two thirds of the screen and would squeeze the rows.
@@ -162,6 +167,14 @@ JoinDialog::JoinDialog(const events::JoinPlan& plan, const QString& cluster, boo
     m_mainRisk->setVisible(!m_mainRisk->text().isEmpty());
     m_mainRisk->setFixedHeight(std::max(0, m_mainRisk->heightForWidth(form->minimumWidth())));
     fitFormToScreen(*this, *m_scroll);
+    if (asksOnlyForName()) {
+        m_name->setFocus();
+        m_name->selectAll();
+    }
+}
+
+bool JoinDialog::asksOnlyForName() const {
+    return m_plan.openRisks() == events::JoinRiskKinds{JoinRiskKind::DefaultName};
 }
 
 void JoinDialog::prefillMetadata(const base::Bytes& meta) {
@@ -268,9 +281,9 @@ void JoinDialog::showSelectedPayload() {
     shown->viewBar()->show();
 }
 
-/// Shows the risks of a crash without a click, or else the first risk that needs consent but has no
-/// check box. The note below the metadata fields covers the missing ones, so that risk comes first
-/// only if it is why the dialog asks again.
+/// Shows the risks of a crash and the effects on an unknown program without a click, or else the
+/// first risk that needs consent but has no check box. The note below the metadata fields covers
+/// the missing ones, so that risk comes first only if it is why the dialog asks again.
 void JoinDialog::updateRisks() {
     const events::JoinRiskKinds crashRisks{JoinRiskKind::Crash, JoinRiskKind::MetaFormat,
                                            JoinRiskKind::FieldTypes, JoinRiskKind::AckFormat};
@@ -293,13 +306,11 @@ void JoinDialog::updateRisks() {
         if (text.isEmpty() || needsOverride(risk)) {
             continue;
         }
-        // The first effect on an unknown program is the loss of its broadcasts.
-        const bool isFirstEffect =
-            &risk == std::to_address(std::ranges::find(m_plan.risks, JoinRiskKind::UnknownProgram,
-                                                       &events::JoinRisk::kind));
+        // Swimscope cannot know which of the possible effects applies to the program.
+        const bool isEffect = risk.kind == JoinRiskKind::UnknownProgram;
         const bool isCoveredByNote = isAboutFields && isFirstJoin;
         const bool isLeading = mainRisks.isEmpty() && !isCoveredByNote;
-        const bool isMain = canCrash || isFirstEffect || isLeading;
+        const bool isMain = canCrash || isEffect || isLeading;
         if (risk.needsConsent && isMain) {
             mainRisks << firstSentenceOf(text);
         }

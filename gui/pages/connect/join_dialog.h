@@ -55,6 +55,8 @@ private:
     QLayout* makePayloadEditors(QWidget* form);
     void showDetails(QWidget& details, bool isVisible);
     void showSelectedPayload();
+    /// Returns true if the join has no risk, so that Enter may confirm it.
+    bool asksOnlyForName() const;
     void updateRisks();
     /// Each returns the reason why the join is blocked, or an empty string.
     QString validateName();

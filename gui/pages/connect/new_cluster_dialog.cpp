@@ -38,29 +38,33 @@ NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
     QLabel* intro = makeParagraph(this, QStringLiteral("newClusterIntro"));
     intro->setText(
         tr("Swimscope runs the first node, without encryption. Any host that reaches one of its "
-           "addresses can join it.") +
-        QStringLiteral("\n\n") +
-        tr("Its metadata is swimscope=%1, which can crash a program that expects another format. "
-           "To set the metadata, select Join in the connection options and leave the address "
-           "empty.")
-            .arg(QCoreApplication::applicationVersion()));
+           "addresses can join it."));
     intro->setMinimumWidth(scaled(kTextWidth));
     m_name = makeWidget<QLineEdit>(this, QStringLiteral("newClusterName"));
-    m_name->setPlaceholderText(QString::fromStdString(session::defaultNodeName()));
     m_port = makeWidget<QLineEdit>(this, QStringLiteral("newClusterPort"));
     m_port->setText(QString::number(session::kDefaultPort));
+    m_meta = makeWidget<QLineEdit>(this, QStringLiteral("newClusterMeta"));
+    m_meta->setPlaceholderText(QStringLiteral("swimscope=") +
+                               QCoreApplication::applicationVersion());
+    QLabel* metaNote =
+        makeParagraph(this, QStringLiteral("newClusterMetaNote"), FontRole::Small, "secondary");
+    metaNote->setText(tr("Each program that joins receives the metadata and may parse it."));
     auto* form = new QFormLayout;
     form->setHorizontalSpacing(16);
     form->setVerticalSpacing(8);
     form->addRow(makeFormLabel(this, tr("Node name"), *m_name), m_name);
     form->addRow(makeFormLabel(this, tr("Port"), *m_port), m_port);
+    form->addRow(makeFormLabel(this, tr("Metadata"), *m_meta), m_meta);
+    form->addRow(nullptr, metaNote);
     QLabel* addresses = makeParagraph(this, QStringLiteral("newClusterAddresses"));
     addresses->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    const auto showAddresses = [this, addresses] {
-        addresses->setText(listListenAddresses(m_port->text().toUShort()));
+    const auto followPort = [this, addresses] {
+        const ushort port = m_port->text().toUShort();
+        m_name->setPlaceholderText(QString::fromStdString(session::suggestNodeName(port)));
+        addresses->setText(listListenAddresses(port));
     };
-    showAddresses();
-    connect(m_port, &QLineEdit::textChanged, addresses, showAddresses);
+    followPort();
+    connect(m_port, &QLineEdit::textChanged, addresses, followPort);
     form->addRow(makeFormLabel(this, tr("Listens on"), *addresses), addresses);
     QLabel* error = makeParagraph(this, QStringLiteral("newClusterError"), FontRole::Body, "error");
     error->hide();
@@ -74,8 +78,9 @@ NewClusterDialog::NewClusterDialog(Starter start, QWidget* parent)
                      {.margins = {20, 16, 20, 16}, .spacing = 14});
     layout()->setSizeConstraint(QLayout::SetFixedSize);
 
-    connect(m_name, &QLineEdit::textChanged, error, &QWidget::hide);
-    connect(m_port, &QLineEdit::textChanged, error, &QWidget::hide);
+    for (const QLineEdit* field : {m_name, m_port, m_meta}) {
+        connect(field, &QLineEdit::textChanged, error, &QWidget::hide);
+    }
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(confirm, &QPushButton::clicked, this, [this, error] {
         const QString message = startNode();
@@ -94,7 +99,11 @@ QString NewClusterDialog::startNode() {
     }
     ConnectionSettings settings;
     settings.mode = AccessMode::Join;
-    settings.name = m_name->text().trimmed().toStdString();
+    const QString name = m_name->text().trimmed();
+    settings.name = name.isEmpty() ? session::suggestNodeName(port) : name.toStdString();
+    if (!m_meta->text().isEmpty()) {
+        settings.meta = base::toBytes(m_meta->text().toStdString());
+    }
     settings.bind = ":" + std::to_string(port);
     return m_start(settings);
 }

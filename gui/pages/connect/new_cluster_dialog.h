@@ -9,7 +9,8 @@ class QLineEdit;
 
 namespace swimscope::gui {
 
-/// Asks for the name and the port of the first node of a cluster, and starts that node.
+/// Asks for the name, the port and the metadata of the first node of a cluster, and starts that
+/// node.
 class NewClusterDialog final : public QDialog {
     Q_OBJECT
 
@@ -26,6 +27,7 @@ private:
     Starter m_start;
     QLineEdit* m_name;
     QLineEdit* m_port;
+    QLineEdit* m_meta;
 };
 
 }  // namespace swimscope::gui

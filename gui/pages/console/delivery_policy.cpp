@@ -65,10 +65,28 @@ bool DeliveryPolicy::canUseEnvelope() const {
     return std::ranges::any_of(applications, &diagnosis::Recipient::isSwimscope);
 }
 
-bool DeliveryPolicy::usesEnvelope(events::Delivery method, std::optional<bool> choice) const {
-    const bool isDefault = method == events::Delivery::Broadcast &&
-                           diagnosis::prefersEnvelope({applications.begin(), applications.end()});
-    return choice.value_or(isDefault) && canUseEnvelope();
+bool DeliveryPolicy::usesEnvelope(const OutgoingMessage& message,
+                                  std::optional<bool> choice) const {
+    if (choice) {
+        return *choice && canUseEnvelope();
+    }
+    if (message.delivery == events::Delivery::Broadcast) {
+        return diagnosis::prefersEnvelope({applications.begin(), applications.end()});
+    }
+    std::vector<diagnosis::Recipient> recipients;
+    for (const NodeName& node : message.nodes) {
+        recipients.push_back(applications.value(node));
+    }
+    // The recipient could not reply to the name of a non-member.
+    return context.isMember && diagnosis::prefersEnvelope(recipients);
+}
+
+std::optional<bool> DeliveryPolicy::inferEnvelopeChoice(const OutgoingMessage& message) const {
+    const bool lacksRecipients = isDirectDelivery(message.delivery) && message.nodes.isEmpty();
+    if (lacksRecipients || message.envelope == usesEnvelope(message, std::nullopt)) {
+        return std::nullopt;
+    }
+    return message.envelope;
 }
 
 bool DeliveryPolicy::acceptsBestEffortToAll(OutgoingMessage message) const {

@@ -31,7 +31,10 @@ struct DeliveryPolicy {
     /// Returns true if a peer can decode the envelope.
     bool canUseEnvelope() const;
     /// `choice` is the user's choice, or nullopt for the default.
-    bool usesEnvelope(events::Delivery method, std::optional<bool> choice) const;
+    bool usesEnvelope(const OutgoingMessage& message, std::optional<bool> choice) const;
+    /// Returns the choice that reproduces a loaded message, or nullopt if the default does. The
+    /// default must not become a choice, which would also apply to the next recipient.
+    std::optional<bool> inferEnvelopeChoice(const OutgoingMessage& message) const;
     /// Returns true if the nodes would accept `message` as a best-effort message to all of them.
     bool acceptsBestEffortToAll(OutgoingMessage message) const;
     MessageDraft toDraft(const OutgoingMessage& message) const;

@@ -293,7 +293,7 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
         m_recipients->clear();
     }
     m_serfFields->load(message);
-    m_envelopeChoice = message.envelope;
+    m_envelopeChoice = m_policy.inferEnvelopeChoice(message);
 }
 
 /// Must precede replaceDraft(), because expanding rewrites the text and clears the undo history.
@@ -374,14 +374,14 @@ MessageDraft MessageComposer::draft() const {
     OutgoingMessage message{{}, payload.value_or(QByteArray()), delivery()};
     message.wasSeen = payload && payload == m_savedPayload;
     const bool isQuery = message.delivery == events::Delivery::Query;
-    if (hasSerfName(message.delivery)) {
-        m_serfFields->store(message);
-    } else {
-        message.envelope = m_policy.usesEnvelope(message.delivery, m_envelopeChoice);
-    }
     if (hasRecipientList(message.delivery)) {
         const RecipientField::Recipients recipients = m_recipients->recipients();
         message.nodes = isQuery && recipients.isAll ? NodeNames() : recipients.nodes;
+    }
+    if (hasSerfName(message.delivery)) {
+        m_serfFields->store(message);
+    } else {
+        message.envelope = m_policy.usesEnvelope(message, m_envelopeChoice);
     }
     MessageDraft result = m_policy.toDraft(message);
     if (!payload) {
@@ -516,7 +516,8 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     }
     // An option that changes the message must be evident while the row is hidden.
     const bool isCoalesced = message.coalesce && message.delivery == events::Delivery::UserEvent;
-    const bool hasOptions = m_editor->hasEncodingOptions() || message.envelope || isCoalesced;
+    const bool hasChosenEnvelope = message.envelope && m_envelopeChoice;
+    const bool hasOptions = m_editor->hasEncodingOptions() || hasChosenEnvelope || isCoalesced;
     m_showOptions->setText(hasOptions ? tr("%1 with options").arg(m_editor->viewName())
                                       : m_editor->viewName());
 }

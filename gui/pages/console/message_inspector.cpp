@@ -294,7 +294,9 @@ void MessageInspector::refreshButtons() {
         setDisabledReason(*m_send, firstReason({incomplete, m_composer.checkMessage(content)}));
     } else {
         m_send->setText(tr("Reply"));
-        m_send->setVisible(hasComposer && isDirectDelivery(m_message->delivery));
+        // The node that has passed a broadcast on need not be its author.
+        const bool hasAuthor = m_message->header->hasEnvelope;
+        m_send->setVisible(hasComposer && (isDirectDelivery(m_message->delivery) || hasAuthor));
         setDisabledReason(*m_send, reasonIf(!findSenderNode(*m_message),
                                             tr("The source address does not identify one node")));
     }

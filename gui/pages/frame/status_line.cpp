@@ -178,6 +178,10 @@ QString StatusLine::nonMemberText() const {
             return tr("No network");
         case events::ConnectionState::Kind::Leaving:
             return tr("Leaving");
+        case events::ConnectionState::Kind::Crashed:
+            return tr("%1 has crashed").arg(escapeOrEmpty(m_status.nodeName()));
+        case events::ConnectionState::Kind::Frozen:
+            return tr("%1 is frozen").arg(escapeOrEmpty(m_status.nodeName()));
         case events::ConnectionState::Kind::Left:
             return tr("Disconnected");
         default:

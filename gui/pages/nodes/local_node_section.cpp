@@ -17,6 +17,10 @@ LocalNodeSection::LocalNodeSection(QWidget* parent) : QWidget(parent) {
     m_editMetadata =
         makeToolButton(this, QStringLiteral("editMetadataButton"), Qt::ToolButtonTextOnly);
     m_changeKeys = makeToolButton(this, QStringLiteral("changeKeysButton"), Qt::ToolButtonTextOnly);
+    m_crash = makeToolButton(this, QStringLiteral("crashButton"), Qt::ToolButtonTextOnly);
+    m_freeze = makeToolButton(this, QStringLiteral("freezeButton"), Qt::ToolButtonTextOnly);
+    m_crash->hide();
+    m_freeze->hide();
     m_grid = new PropertyGrid(this, QStringLiteral("localProperties"),
                               {QStringLiteral("localHealth"), QStringLiteral("localEncryption"),
                                QStringLiteral("localTiming"), QStringLiteral("localAck")});
@@ -28,15 +32,24 @@ LocalNodeSection::LocalNodeSection(QWidget* parent) : QWidget(parent) {
     stateTitle->setText(tr("Push/pull state"));
     m_state = new WrappingLabel(state, QStringLiteral("localState"), FontRole::Small);
     makeColumnLayout(state, {stateTitle, m_state}, {.spacing = 6});
-    QLayout* buttons =
+    QLayout* edits =
         makeRowLayout(nullptr, {m_editMetadata, m_changeKeys, Stretch{}}, {.spacing = 8});
+    QLayout* faults = makeRowLayout(nullptr, {m_crash, m_freeze, Stretch{}}, {.spacing = 8});
+    QLayout* buttons = makeColumnLayout(nullptr, {edits, faults}, {.spacing = 8});
     makeColumnLayout(this, {buttons, m_grid, m_reason, m_queue, state}, {.spacing = 16});
     clearSample({});
 }
 
-void LocalNodeSection::setActions(QAction& editMetadata, QAction& changeKeys) {
-    bindButton(*m_editMetadata, editMetadata);
-    bindButton(*m_changeKeys, changeKeys);
+void LocalNodeSection::setActions(const LocalNodeActions& actions) {
+    bindButton(*m_editMetadata, actions.editMetadata);
+    bindButton(*m_changeKeys, actions.changeKeys);
+    for (const auto& [button, action] :
+         {std::pair(m_crash, &actions.crash), std::pair(m_freeze, &actions.freeze)}) {
+        bindButton(*button, *action);
+        button->setVisible(action->isVisible());
+        connect(action, &QAction::changed, button,
+                [button, action] { button->setVisible(action->isVisible()); });
+    }
 }
 
 void LocalNodeSection::showSample(const events::LocalNodeSample& sample) {

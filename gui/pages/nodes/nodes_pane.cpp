@@ -163,8 +163,8 @@ void NodesPane::setPeerActions(QAction& ping, QAction& message) {
     m_details->setActions(ping, message);
 }
 
-void NodesPane::setLocalNodeActions(QAction& editMetadata, QAction& changeKeys) {
-    m_details->localNode().setActions(editMetadata, changeKeys);
+void NodesPane::setLocalNodeActions(const LocalNodeActions& actions) {
+    m_details->localNode().setActions(actions);
 }
 
 bool NodesPane::isShowingDetails() const {

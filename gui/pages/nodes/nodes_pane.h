@@ -14,6 +14,7 @@ class QSplitter;
 namespace swimscope::gui {
 
 class FilterBar;
+struct LocalNodeActions;
 class NodeDetailsView;
 class NodeTableModel;
 class NodeTableView;
@@ -52,7 +53,7 @@ public:
     /// Binds the buttons in the details of a peer.
     void setPeerActions(QAction& ping, QAction& message);
     /// Binds the buttons in the details of the local node.
-    void setLocalNodeActions(QAction& editMetadata, QAction& changeKeys);
+    void setLocalNodeActions(const LocalNodeActions& actions);
     bool isShowingDetails() const;
     /// Shows `text` in the details until another node is selected.
     void showPingResult(const QString& text, bool failed);

@@ -84,7 +84,7 @@ TEST(MemberRole, DefaultsToSerfForOtherTags) {
 }
 
 TEST(MemberRole, IsEmptyWithoutTags) {
-    EXPECT_EQ(all().describeMember({}), MemberRole{});
+    EXPECT_EQ(all().describeMember(base::BytesView()), MemberRole{});
     EXPECT_EQ(all().describeMember(base::asBytes("hello")), MemberRole{});
 }
 
@@ -97,7 +97,7 @@ TEST(MemberRole, SwimscopeTagTakesPrecedence) {
 }
 
 TEST(MemberRole, RequiresNonEmptySwimscopeTag) {
-    EXPECT_FALSE(isSwimscope({}));
+    EXPECT_FALSE(isSwimscope(base::BytesView()));
     EXPECT_FALSE(isSwimscope(encodeTagMap({{"watched-by", "swimscope"}})));
     EXPECT_FALSE(isSwimscope(encodeTagMap({{"swimscope", ""}})));
     EXPECT_FALSE(isSwimscope(base::asBytes("the swimscope host")));

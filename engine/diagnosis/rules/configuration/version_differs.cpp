@@ -54,6 +54,10 @@ bool isVersionRangeSuperset(base::BytesView other, base::BytesView typical) {
 void reportCompatibleVersions(const std::vector<poller::ViewRow>& rows, Reporter& out) {
     std::map<base::Bytes, std::vector<std::string>> groups;
     for (const poller::ViewRow& row : rows) {
+        // Swimscope's range is no sign of an upgrade.
+        if (app_protocols::isSwimscope(*row.identity)) {
+            continue;
+        }
         if (row.state == wire::NodeState::Alive && row.identity->versionBytes().size() >= VsnSize) {
             groups[base::toBytes(row.identity->versionBytes())].emplace_back(row.name());
         }

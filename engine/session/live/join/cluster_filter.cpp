@@ -71,7 +71,7 @@ void ClusterFilter::addMember(const swim::Member& member) {
         return;
     }
     const ListedNode node{member.name(), member.identity->address(), /*isLive=*/true,
-                          app_protocols::isSwimscope(member.identity->meta())};
+                          app_protocols::isSwimscope(*member.identity)};
     m_members.add(node);
     m_formerMembers->add(node);
     m_lastMatch.reset();

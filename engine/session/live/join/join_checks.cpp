@@ -46,12 +46,12 @@ private:
 };
 
 bool isSwimscopeRow(const poller::ViewRow* row) {
-    return row != nullptr && app_protocols::isSwimscope(row->identity->meta());
+    return row != nullptr && app_protocols::isSwimscope(*row->identity);
 }
 
 bool isFromSwimscope(const poller::PingCompleted& ping, const diagnosis::ClusterStatus& status) {
     const diagnosis::MemberStatus* sender = status.find(ping.node);
-    return sender != nullptr && sender->isSwimscopeNode();
+    return sender != nullptr && sender->runsSwimscope();
 }
 
 /// Returns the address of the sender of `view` or of another live node, whichever can answer a

@@ -31,7 +31,7 @@ void JoinCrashDetector::expireWindow(base::Instant now) {
 void JoinCrashDetector::handleView(base::Instant now, const poller::MemberView& view,
                                    const std::string& self) {
     const poller::ViewRow* sender = view.find(view.observer);
-    if (view.observer == self || (sender && app_protocols::isSwimscope(sender->identity->meta()))) {
+    if (view.observer == self || (sender && app_protocols::isSwimscope(*sender->identity))) {
         return;
     }
     expireWindow(now);
@@ -95,7 +95,7 @@ void JoinCrashDetector::watchEdit(base::Instant now, const swim::Node& node, Exp
         m_peers.clear();
         for (const swim::Member& member : node.members()) {
             const bool runsProgram = member.name() != node.options().name &&
-                                     !app_protocols::isSwimscope(member.identity->meta());
+                                     !app_protocols::isSwimscope(*member.identity);
             if (runsProgram && member.state == swim::State::Alive &&
                 m_peers.size() < kMaxWatchedPeers) {
                 const base::Endpoint address = member.identity->address();

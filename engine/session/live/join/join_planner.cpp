@@ -22,6 +22,7 @@ namespace {
 
 using app_protocols::PayloadFormat;
 using RiskKind = events::JoinRisk::Kind;
+using app_protocols::ClusterRole;
 using ProgramRows = std::vector<poller::ViewRow>;
 
 /// Maximum size of JoinRisk::fields.
@@ -37,7 +38,7 @@ void addRisk(DetectedRisks& risks, RiskKind kind, std::optional<base::Phrase> te
 }
 
 bool isProgramNode(const poller::ViewRow& row, const std::string& self) {
-    return row.name() != self && !app_protocols::isSwimscope(row.identity->meta());
+    return row.name() != self && !app_protocols::isSwimscope(*row.identity);
 }
 
 /// Returns the rows of the nodes that run the cluster's program, sorted by name.
@@ -124,14 +125,41 @@ void selectVersions(const poller::MemberView& view, bool isSerf, NodeSetup& setu
     }
 }
 
-NodeSetup selectSetup(const LiveSettings& settings, const JoinFacts& facts) {
+ClusterRole selectRole(const LiveSettings& settings, const JoinFacts& facts) {
     if (!facts.view) {
-        return makeDefaultSetup(settings);
+        return ClusterRole::Founder;
+    }
+    const auto isRunning = [&view = *facts.view](ClusterRole role) {
+        return std::ranges::any_of(view.rows, [role](const poller::ViewRow& row) {
+            return wire::isLiveState(row.state) &&
+                   app_protocols::readClusterRole(row.identity->versionBytes()) == role;
+        });
+    };
+    const bool hasOnlyMembers = isRunning(ClusterRole::Member) && !facts.isProgramCluster;
+    const bool isMember = settings.isDemo() || isRunning(ClusterRole::Founder) || hasOnlyMembers;
+    return isMember ? ClusterRole::Member : ClusterRole::None;
+}
+
+/// Returns true if the user is asked for a name before the join.
+bool asksForName(const SessionConfig& config, ClusterRole role) {
+    const bool canAsk = config.settings.joinConfirmation != JoinConfirmation::Risks;
+    const bool joinsSwimscopeNodes = role == ClusterRole::Member && !config.settings.isDemo();
+    return canAsk && config.hasDefaultName && joinsSwimscopeNodes;
+}
+
+NodeSetup selectSetup(const SessionConfig& config, const JoinFacts& facts) {
+    const LiveSettings& settings = config.settings;
+    NodeSetup setup = makeDefaultSetup(settings);
+    setup.role = selectRole(settings, facts);
+    if (!facts.view) {
+        return setup;
+    }
+    if (asksForName(config, setup.role)) {
+        setup.name = suggestNodeName(facts.address.port);
     }
     const poller::MemberView& view = *facts.view;
     const ProgramRows rows = listProgramNodes(view, settings.name);
     const diagnosis::Product& product = detectProduct(view);
-    NodeSetup setup = makeDefaultSetup(settings);
     setup.loopbackIp = facts.loopbackIp;
     setup.isInProgramCluster = facts.isProgramCluster;
     setup.app = effectiveApp(settings, product.traits().application);
@@ -426,6 +454,10 @@ DetectedRisks detectRisks(const SessionConfig& config, const JoinFacts& facts,
                         "All nodes will list the local node, probe it and detect when it leaves."));
         }
     }
+    if (asksForName(config, setup.role)) {
+        addRisk(risks, RiskKind::DefaultName,
+                base::phrase("Choose the name under which all nodes will list the local node."));
+    }
     addRisk(risks, RiskKind::LoopbackExposure,
             describeLoopbackExposure(settings, facts, setup, peers));
     addRisk(risks, RiskKind::Application, describeApplicationRisk(settings, *facts.view));
@@ -549,7 +581,7 @@ std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
 
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
     const LiveSettings& settings = config.settings;
-    NodeSetup setup = facts.fixedSetup ? *facts.fixedSetup : selectSetup(settings, facts);
+    NodeSetup setup = facts.fixedSetup ? *facts.fixedSetup : selectSetup(config, facts);
     const auto protocol =
         products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
     const ExposedValues values = readExposedValues(setup, *protocol);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "engine/app_protocols/app_protocol.h"
+#include "engine/app_protocols/member_role.h"
 #include "engine/diagnosis/product/product.h"
 #include "engine/events/join_plan.h"
 #include "engine/poller/member_view.h"
@@ -24,6 +25,7 @@ struct NodeSetup {
     /// True if the cluster belongs to another program. The node must then give no host more access
     /// to it than that host has without Swimscope; see NodeAddress and ClusterFilter::Admission.
     bool isInProgramCluster = false;
+    app_protocols::ClusterRole role = app_protocols::ClusterRole::None;
 
     bool operator==(const NodeSetup&) const = default;
 };
@@ -99,6 +101,9 @@ std::optional<base::IpAddress> selectLoopbackIp(const LiveSettings& settings,
 /// - A Serf cluster counts as an unknown program if all nodes have a tag with an address that the
 ///   local node lacks. A program that embeds Serf connects to each member at such an address.
 /// - memberlist rejects a node whose versions are outside any peer's range (protocol.md 4.9).
+/// - A node without a cluster to join is a founder. A node that joins is a member of a Swimscope
+///   cluster if the founder runs, or if members run and no other program does. Members alone would
+///   pass the role on forever in a program's cluster with which theirs has merged.
 /// - A product adds the risks and conditions of its diagnosis::JoinPolicy.
 PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts);
 

@@ -122,6 +122,10 @@ JoinStateTracker::Kind JoinStateTracker::classify(base::Instant now,
     if (inputs.leaving) {
         return Kind::Leaving;
     }
+    if (inputs.hasFault) {
+        m_unlistedSince.reset();
+        return inputs.hasNode ? Kind::Frozen : Kind::Crashed;
+    }
     // Without a network, peers that are still marked alive cannot be reached.
     if (!inputs.online) {
         return Kind::Offline;
@@ -182,6 +186,13 @@ base::Phrase JoinStateTracker::describe(Kind kind, const JoinStateInputs& inputs
             return base::phrase("Sending the leave message to peers.");
         case Kind::Left:
             return *inputs.leaveSummary;
+        case Kind::Crashed:
+            return base::phrase(
+                "The local node has crashed without a leave. Swimscope keeps observing its peers.");
+        case Kind::Frozen:
+            return base::phrase(
+                "The local node is frozen and handles no packet. Swimscope keeps observing its "
+                "peers.");
         case Kind::Observing:
         case Kind::Reconnecting:
             break;

@@ -13,6 +13,8 @@ struct JoinStateInputs {
     /// True if this host has a reachable address, or the local node runs on loopback.
     bool online = true;
     bool leaving = false;
+    /// True while the local node has crashed or is frozen. Only a frozen one has `hasNode` set.
+    bool hasFault = false;
     /// Describes the leave once it has finished.
     std::optional<base::Phrase> leaveSummary;
     /// False until an attempt has passed the checks, and between attempts.

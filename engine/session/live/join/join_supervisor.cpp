@@ -135,6 +135,27 @@ void JoinSupervisor::markJoined() {
     }
 }
 
+void JoinSupervisor::endFault(base::Instant now) {
+    if (!hasFault()) {
+        return;
+    }
+    if (m_node) {
+        m_phase = Member{};
+        m_node->resume(now);
+        m_silence.emplace(now, *m_node, m_monitor);
+        reportState();
+    } else {
+        restart(now);
+    }
+    m_monitor.pollNow(now);
+}
+
+bool JoinSupervisor::isNodePermanent() const {
+    const NodeSetup& setup = m_node->setup();
+    return m_acceptsAnyPeer ||
+           (setup.role != app_protocols::ClusterRole::None && !setup.isInProgramCluster);
+}
+
 // The sequences
 
 io::Task<> JoinSupervisor::runAttempt() {
@@ -579,10 +600,12 @@ bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& m
 bool JoinSupervisor::startNode(const NodeSetup& setup) {
     if (setup.name != m_config.settings.name) {
         m_settings.setName(setup.name, m_config.hasDefaultName);
-        m_outbox.notify(
-            NoticeSeverity::Info,
-            base::phrase("Joining as {0}, because {1}.", setup.name,
-                         products::all().find(m_detectedApp).traits().join.lastNameReason));
+        const base::Phrase& reason =
+            products::all().find(m_detectedApp).traits().join.lastNameReason;
+        if (!reason.empty()) {
+            m_outbox.notify(NoticeSeverity::Info,
+                            base::phrase("Joining as {0}, because {1}.", setup.name, reason));
+        }
     }
     auto node = makeNode(setup);
     if (!node) {
@@ -674,6 +697,7 @@ void JoinSupervisor::restart(base::Instant now) {
 
 void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand command) {
     m_inbox.setTime(now);
+    endFault(now);
     cancelTask();
     m_refused.reset();
     discardPendingPlan();
@@ -724,6 +748,7 @@ void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const M
 
 void JoinSupervisor::retry(base::Instant now) {
     m_inbox.setTime(now);
+    endFault(now);
     m_diagnoser.cancel();
     m_monitor.pollNow(now);
     const auto* awaiting = std::get_if<AwaitingConsent>(&m_phase);
@@ -735,8 +760,40 @@ void JoinSupervisor::retry(base::Instant now) {
     }
 }
 
+base::Status JoinSupervisor::setFault(base::Instant now, SetFaultCommand::Fault fault) {
+    m_inbox.setTime(now);
+    if (fault == SetFaultCommand::Fault::None) {
+        endFault(now);
+        return {};
+    }
+    const bool isMember = m_node && (isInPhase<Member>() || hasFault());
+    if (!isMember || m_node->setup().role == app_protocols::ClusterRole::None) {
+        return base::Error{base::phrase(
+            "Cannot cause a fault: the local node is not a running member of a Swimscope cluster")};
+    }
+    m_crashes.cancel();
+    m_refused.reset();
+    if (fault == SetFaultCommand::Fault::Crash) {
+        stop(now);
+    } else {
+        cancelTask();
+        m_node->freeze();
+    }
+    m_phase = Faulted{};
+    reportState();
+    return {};
+}
+
 void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
     m_inbox.setTime(now);
+    if (hasFault() && !m_node) {
+        const base::Phrase text =
+            base::phrase("No leave message was sent because the local node had crashed.");
+        m_taskCommand = id;
+        endLeave(makeResult(true, text), text);
+        return;
+    }
+    endFault(now);
     if (isInPhase<Ended>()) {
         // After a name conflict, a leave would remove the other node.
         stop(now);
@@ -765,6 +822,9 @@ void JoinSupervisor::reply(swim::CommandResult result) {
 
 void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
     m_inbox.setTime(now);
+    if (hasFault()) {
+        return;
+    }
     if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
         if (m_node && m_node->isOwnView(**view)) {
             return;
@@ -814,10 +874,10 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
     const bool isNameTaken = m_connection.state().listedBy == 0 && findNamesake(*view);
     // A new attempt would repeat a failed trial with the next member.
     const bool isSeparated = !m_trial && m_peers.isSeparatedFrom(m_node->node(), *view);
-    if (isSeparated || (isNameTaken && !m_acceptsAnyPeer)) {
+    if (isSeparated || (isNameTaken && !isNodePermanent())) {
         setExcluded(true);
     }
-    if (isExcluded() && m_acceptsAnyPeer && !m_task.isPending()) {
+    if (isExcluded() && isNodePermanent() && !m_task.isPending()) {
         std::vector<std::string> targets;
         if (matches) {
             targets.push_back(formatSeed(listSeeds(), view->address));
@@ -878,7 +938,7 @@ void JoinSupervisor::handleResume(base::Instant now) {
         stop(now);
         m_taskCommand = command;
         m_task = runLeave();
-    } else if (m_acceptsAnyPeer && isInPhase<Member>()) {
+    } else if (isInPhase<Member>() && isNodePermanent()) {
         setExcluded(true);
     } else if (isInPhase<Connecting>() || isInPhase<Member>()) {
         restart(now);
@@ -892,7 +952,7 @@ void JoinSupervisor::tick(base::Instant now) {
         m_node->tick(now);
     }
     const JoinStateInputs inputs = reportState();
-    if (!m_node || isInPhase<Leaving>() || isInPhase<Ended>()) {
+    if (!m_node || !(isInPhase<Connecting>() || isInPhase<Member>())) {
         return;
     }
     if (m_node->node().hasLeft()) {
@@ -920,7 +980,7 @@ void JoinSupervisor::tick(base::Instant now) {
         setExcluded(true);
     }
     const bool isIsolated = m_silence->probeAndCheckIsolation(now, inputs);
-    if (m_acceptsAnyPeer || !isInPhase<Member>()) {
+    if (isNodePermanent() || !isInPhase<Member>()) {
         return;
     }
     if (isIsolated) {
@@ -1043,6 +1103,7 @@ JoinStateInputs JoinSupervisor::reportState() {
         inputs.listedBy = 0;
     }
     inputs.leaving = isLeaving();
+    inputs.hasFault = hasFault();
     if (const auto* left = std::get_if<Left>(result())) {
         inputs.leaveSummary = left->summary.phrase();
     }
@@ -1058,7 +1119,8 @@ JoinStateInputs JoinSupervisor::reportState() {
         m_outbox.report(*std::move(state));
     }
     if (m_node && !isLeaving()) {
-        m_node->setAdmitted(now(), m_connection.state().kind != ConnectionKind::Refused);
+        const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
+        m_node->setAdmitted(now(), !isRefused && !hasFault());
     }
     return inputs;
 }

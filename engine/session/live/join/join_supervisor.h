@@ -26,6 +26,7 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 ///     Connecting       An attempt polls, checks, plans and dials.     From the first dial on
 ///     AwaitingConsent  The plan has a risk that the user must accept. None
 ///     Member           The node has had a peer, or has no seeds.      Runs
+///     Faulted          The user has crashed or frozen the node.       Only if it is frozen
 ///     Leaving          The node announces its leave.                  Runs, if there was one
 ///     Ended            result() has the reason. The owner acts on it. May still run
 ///
@@ -33,6 +34,9 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 ///     AwaitingConsent -> Connecting       acceptPlan() or join(), or the risk has ended.
 ///     Connecting      -> Member           The node has a peer, or starts without seeds.
 ///     Member          -> Connecting       A disturbance; see below.
+///     Member          -> Faulted          setFault()
+///     Faulted         -> Member           A frozen node resumes.
+///     Faulted         -> Connecting       A crashed node restarts.
 ///     any             -> Leaving          leave()
 ///     any             -> Ended            The leave has ended, or see Result.
 ///     Ended           -> Connecting       restart()
@@ -54,9 +58,9 @@ base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& ow
 /// - Only Swimscope peers remain, and the application runs at the seeds; see runSeedRecheck().
 ///
 /// The next node inherits the settings, the port, the incarnation and the Lamport clocks. A node
-/// that *accepts any peer*, because it has started its cluster or has LiveSettings::allowMerge, is
-/// replaced only for another address or protocol. After the other disturbances, it dials its
-/// cluster again.
+/// *accepts any peer* if it has started its cluster or has LiveSettings::allowMerge. Such a node,
+/// and one that has joined only members of a Swimscope cluster, is *permanent*. It is replaced only
+/// for another address or protocol. After the other disturbances, it dials its cluster again.
 ///
 /// One task runs at a time, and a new one cancels it. Performs no I/O. Only handleInput() and
 /// LocalNode::drain() may be called while a transport is delivering input.
@@ -114,6 +118,9 @@ public:
     void leave(base::Instant now, swim::CommandId id);
     /// Tries again now if the join was refused.
     void retry(base::Instant now);
+    /// See SetFaultCommand. join() and retry() also end a fault.
+    base::Status setFault(base::Instant now, SetFaultCommand::Fault fault);
+    bool hasFault() const { return isInPhase<Faulted>(); }
 
     void handleInput(base::Instant now, JoinInput input);
     /// Call this first when this host resumes from a suspend.
@@ -153,6 +160,7 @@ private:
         /// True if a poll or a suspend has shown that the cluster no longer has the node.
         bool isExcluded = false;
     };
+    struct Faulted {};
     struct Leaving {
         /// True if the node that leaves was a member, or has had a peer since.
         bool hasJoined = false;
@@ -160,7 +168,7 @@ private:
     struct Ended {
         Result result;
     };
-    using Phase = std::variant<Connecting, AwaitingConsent, Member, Leaving, Ended>;
+    using Phase = std::variant<Connecting, AwaitingConsent, Member, Faulted, Leaving, Ended>;
 
     /// A command that has failed for lack of consent. acceptPlan() repeats it.
     struct RefusedCommand {
@@ -187,6 +195,10 @@ private:
     void discardPendingPlan();
     /// Records that the node has a peer, or needs none.
     void markJoined();
+    /// Restarts or resumes the node in the phase Faulted. Has no effect in another phase.
+    void endFault(base::Instant now);
+    /// Requires a node.
+    bool isNodePermanent() const;
 
     /// Call this before starting a task. Fails the command of the canceled task.
     void cancelTask();

@@ -39,7 +39,7 @@ std::vector<ListedNode> listPeers(const poller::MemberView& view, std::string_vi
     for (const poller::ViewRow& row : view.rows) {
         if (row.name() != self) {
             peers.push_back({row.name(), row.identity->address(), wire::isLiveState(row.state),
-                             app_protocols::isSwimscope(row.identity->meta())});
+                             app_protocols::isSwimscope(*row.identity)});
         }
     }
     return peers;
@@ -53,7 +53,7 @@ std::vector<ListedNode> listPeers(std::span<const wire::PushNodeState> rows,
             const auto ip = base::IpAddress::fromBytes(row.addr).value_or(base::IpAddress());
             peers.push_back({row.name, base::Endpoint{ip, row.port},
                              wire::isLiveState(wire::parseNodeState(row.state)),
-                             app_protocols::isSwimscope(row.meta)});
+                             app_protocols::isSwimscope(row.meta, row.vsn)});
         }
     }
     return peers;

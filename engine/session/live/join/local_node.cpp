@@ -45,6 +45,15 @@ base::Endpoint findPollAddress(const base::Endpoint& advertised, const base::End
     return {bound.ip.isUnspecified() ? base::IpAddress::v4(127, 0, 0, 1) : bound.ip, bound.port};
 }
 
+/// Links without a delay need no clock.
+FaultInjector::Sources makeFaultlessLinks() {
+    const auto ignore = [](const base::Endpoint&, base::BytesView) {};
+    return {.now = [] { return base::Instant(); },
+            .linkTo = [](const base::Endpoint&) { return LinkConditions(); },
+            .onSent = ignore,
+            .onReceived = ignore};
+}
+
 base::Phrase formatQueryResult(const app_protocols::QueryFinished& query) {
     const std::size_t acknowledged = query.responses + query.ackOnly.size();
     const std::size_t total = acknowledged + query.noReply.size();
@@ -95,6 +104,9 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     options->lateAckTime = poller::kLateAckTime;
     options->peerFilter = m_filter;
     options->versions.pCur = security->protocolVersion = m_setup.protocolVersion;
+    if (m_setup.role != app_protocols::ClusterRole::None) {
+        options->versions.dMax = std::to_underlying(m_setup.role);
+    }
     options->contacts = m_monitor.poller().contacts();
     if (settings.seeds.empty()) {
         // The first node of a cluster is its own seed.
@@ -128,8 +140,12 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
         const bool hasPollerIp = peer.ip == host.address().ip || peer.ip.isLoopback();
         return hasPollerIp && peer.port == host.address().port;
     };
+    io::StateMachine* machine = m_node.get();
+    if (m_setup.role != app_protocols::ClusterRole::None) {
+        machine = &m_faults.emplace(*m_node, makeFaultlessLinks(), /*seed=*/0);
+    }
     m_transport->attach(
-        *m_node,
+        *machine,
         [node = m_node.get()]() -> const wire::Security& { return node->node().security(); },
         isPoller);
     return {};
@@ -148,6 +164,18 @@ void LocalNode::stop(base::Instant now) {
     m_outbox.flushJournal().setDialing(false);
     m_outbox.flushJournal().setMember(false);
     m_monitor.detachLocalNode(now);
+}
+
+void LocalNode::freeze() {
+    cancelCommands();
+    m_faults.value().freeze();
+    m_transport->flush();
+}
+
+void LocalNode::resume(base::Instant now) {
+    m_filter->renew(now);
+    m_faults.value().resume(now);
+    m_transport->flush();
 }
 
 events::SessionStarted LocalNode::describe() const {

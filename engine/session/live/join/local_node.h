@@ -6,6 +6,7 @@
 #include <span>
 
 #include "engine/app_protocols/app_node.h"
+#include "engine/session/demo/fault_injector.h"
 #include "engine/session/live/join/cluster_filter.h"
 #include "engine/session/live/join/join_planner.h"
 #include "engine/session/live/join/local_member_view.h"
@@ -40,6 +41,9 @@ public:
     void start(base::Instant now);
     /// Cancels the commands and detaches the node from the monitor, before its destruction.
     void stop(base::Instant now);
+    /// Holds back the node's input and timers until resume(). Requires a ClusterRole.
+    void freeze();
+    void resume(base::Instant now);
     /// Fails all unfinished commands.
     void cancelCommands();
     /// While the cluster refuses the node, the monitor uses only the polled member lists.
@@ -107,6 +111,8 @@ private:
     const NodeSetup m_setup;
     const std::shared_ptr<ClusterFilter> m_filter;
     std::unique_ptr<app_protocols::AppNode> m_node;
+    /// Stands between the transport and a node that has a ClusterRole.
+    std::optional<FaultInjector> m_faults;
     std::unique_ptr<Transport> m_transport;
     LocalMemberView m_view;
     SetupWarningDetector m_warnings{{}};

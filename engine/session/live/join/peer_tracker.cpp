@@ -214,7 +214,7 @@ void PeerTracker::announceIfUnlisted(base::Instant now, LocalNode& node,
     } else {
         // A program without an entry may have rejected the local node, and would log each attempt.
         const diagnosis::MemberStatus* sender = m_monitor.status().find(view.observer);
-        if (!sender || !sender->isSwimscopeNode()) {
+        if (!sender || !sender->runsSwimscope()) {
             return;
         }
     }
@@ -229,7 +229,7 @@ bool PeerTracker::detectRemoval(base::Instant now, const ClusterFilter& filter) 
     bool isRemoved = false;
     for (std::size_t i = 0; i < views.observers().size(); ++i) {
         const diagnosis::MemberStatus* peer = m_monitor.status().find(views.observers()[i].text());
-        const bool isApplicationPeer = peer && peer->name() != name && !peer->isSwimscopeNode();
+        const bool isApplicationPeer = peer && peer->name() != name && !peer->runsSwimscope();
         if (!views.isResponding(i) || !isApplicationPeer ||
             !filter.isInCluster(peer->name(), peer->address())) {
             continue;

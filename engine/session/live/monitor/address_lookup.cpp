@@ -31,7 +31,7 @@ std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
         const std::size_t column = (m_lastId + i) % count;
         const poller::MemberView& view = *matrix.view(column);
         const diagnosis::MemberStatus* agent = status.find(view.observer);
-        const bool isSwimscope = agent && agent->isSwimscopeNode();
+        const bool isSwimscope = agent && agent->runsSwimscope();
         // An agent ignores a query about itself.
         if (!matrix.isResponding(column) || view.observer == node || isSwimscope) {
             continue;

@@ -22,7 +22,7 @@ bool isProductNamed(const LiveSettings& settings) {
 /// A dead node counts too, because it may still run.
 bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
     return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
-        return app_protocols::isSwimscope(row.identity->meta());
+        return app_protocols::isSwimscope(*row.identity);
     });
 }
 

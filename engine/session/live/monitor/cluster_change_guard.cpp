@@ -22,9 +22,7 @@ void ClusterChangeGuard::start() {
          .isInApplicationState =
              [this](const poller::MemberView& view) { return isInApplicationState(view); },
          .isSwimscopeNode =
-             [](const poller::ViewRow& row) {
-                 return app_protocols::isSwimscope(row.identity->meta());
-             }});
+             [](const poller::ViewRow& row) { return app_protocols::isSwimscope(*row.identity); }});
 }
 
 /// Serf keeps the name of a failed agent for a day. After a partition from before the session, that

@@ -31,6 +31,19 @@ diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& c
     return result;
 }
 
+/// Returns up to kMaxRestoredSeeds alive nodes that have responded to the poller.
+std::map<std::string, base::Endpoint> listRespondingNodes(const diagnosis::ClusterStatus& status) {
+    std::map<std::string, base::Endpoint> nodes;
+    for (const diagnosis::MemberStatus& member : status.members) {
+        const bool responds =
+            member.verdict() == diagnosis::Verdict::Alive && member.lastResponseTime();
+        if (responds && nodes.size() < kMaxRestoredSeeds) {
+            nodes.emplace(member.name(), member.address());
+        }
+    }
+    return nodes;
+}
+
 }  // namespace
 
 bool isViewOf(const poller::MemberView& view, std::string_view name,
@@ -230,6 +243,10 @@ void ClusterMonitor::detachLocalNode(base::Instant now) {
     m_analyzer.apply(now, diagnosis::LocalNodeStopped{
                               hasLocalNode() ? m_polls.localNode()->toString() : std::string()});
     m_polls.setLocalNode(std::nullopt);
+    if (m_config.pollSeeds.empty()) {
+        // The first node of a cluster was the only seed.
+        m_polls.addRestoredSeeds(listRespondingNodes(status()));
+    }
     updateUdpProbing(now);
     // The analyzer identifies nodes by name, so removing the local node also removes another node
     // that uses the same name. Poll again to restore that node. An immediate evaluation would

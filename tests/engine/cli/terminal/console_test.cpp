@@ -91,7 +91,8 @@ TEST(Console, SendIsReliableByDefault) {
     EXPECT_EQ(send.node, "n1");
     EXPECT_EQ(text(send.payload), "hello  world");
     EXPECT_TRUE(send.reliable);
-    EXPECT_FALSE(send.envelope);
+    EXPECT_EQ(send.envelope, std::nullopt);
+    EXPECT_EQ(parseAs<session::SendCommand>("send --no-envelope n1 x").envelope, false);
     EXPECT_EQ(send.contentType, "text/plain");
     const session::SendCommand quick = parseAs<session::SendCommand>("send --udp --envelope n1 x");
     EXPECT_FALSE(quick.reliable);

@@ -56,7 +56,8 @@ TEST(RemoteMessage, KeepsTheTypeOfEveryMessageAndCommand) {
         EXPECT_EQ(decoded->index(), message.index());
     }
     for (const SessionCommand& command : listAlternatives(SessionCommand())) {
-        if (!std::holds_alternative<CaptureCommand>(command)) {
+        if (!std::holds_alternative<CaptureCommand>(command) &&
+            !std::holds_alternative<SetFaultCommand>(command)) {
             EXPECT_EQ(transmit(CommandRequest{1, command}).command.index(), command.index());
         }
     }
@@ -119,6 +120,7 @@ TEST(RemoteMessage, RoundTripsEveryFieldWithRandomValues) {
                 std::variant<poller::FetchMembers, poller::PollCluster, poller::SampleGossip,
                              poller::CheckEndpoint, poller::StopPolling>;
             constexpr bool isLocal = std::is_same_v<Command, CaptureCommand> ||
+                                     std::is_same_v<Command, SetFaultCommand> ||
                                      std::is_convertible_v<Command, poller::PollerCommand>;
             if constexpr (std::is_convertible_v<Command, RemotePollerCommand> || !isLocal) {
                 expectTransmitted(CommandRequest{values.make<swim::CommandId>(), command});

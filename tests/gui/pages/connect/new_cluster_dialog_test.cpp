@@ -37,6 +37,24 @@ private Q_SLOTS:
         QVERIFY(started.mode == AccessMode::Join && started.seeds.empty());
     }
 
+    void startsWithTheDisplayedNameAndTheTypedMetadata() {
+        ConnectionSettings started;
+        const auto start = [&started](const ConnectionSettings& settings) {
+            started = settings;
+            return QString();
+        };
+        NewClusterDialog dialog(start, nullptr);
+        dialog.show();
+        auto* meta = dialog.findChild<QLineEdit*>("newClusterMeta");
+        dialog.findChild<QLineEdit*>("newClusterPort")->setText("8000");
+        meta->setText(R"({"seat": 12})");
+        QTest::keyClick(meta, Qt::Key_Return);
+        const QString name = dialog.findChild<QLineEdit*>("newClusterName")->placeholderText();
+        QVERIFY2(name.endsWith("-8000"), qPrintable(name));
+        QCOMPARE(started.name, name.toStdString());
+        QCOMPARE(started.meta, swimscope::base::toBytes(R"({"seat": 12})"));
+    }
+
     void showsWhereTheNodeWillListen() {
         const NewClusterDialog dialog([](const ConnectionSettings&) { return QString(); }, nullptr);
         const auto* addresses = dialog.findChild<QLabel*>("newClusterAddresses");
