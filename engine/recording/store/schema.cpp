@@ -12,7 +12,6 @@ namespace swimscope::recording::storage {
 
 namespace {
 
-/// "SWIM" in ASCII.
 constexpr std::int64_t kSchemaVersion = 5;
 
 /// checkSchema() compares this text with the file, so any change requires a new kSchemaVersion.
