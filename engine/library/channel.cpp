@@ -40,18 +40,19 @@ std::unique_ptr<Channel> Channel::create(Config config, Replica replica, Error& 
     return channel;
 }
 
-void Channel::publish(std::string_view message, Cluster::Callback callback) {
+void Channel::publish(Cluster::Payload message, Cluster::Completion callback) {
+    const std::string_view bytes = message.view();
     scheduleRefresh();
     Cluster::Impl& impl = *m_cluster->m_impl;
     impl.hasPublishedState = true;
-    if (!isSmall(message)) {
-        impl.sendToPeers(message, std::move(callback), library::Origin::Published);
+    if (!isSmall(bytes)) {
+        impl.sendToPeers(bytes, callback.release(), library::Origin::Published);
         return;
     }
     // The application's function may throw, so it runs before the message is tracked.
-    std::string name = findName(message);
-    impl.node().broadcast(std::move(name), base::toBytes(message),
-                          impl.trackMessage(std::move(callback), library::Origin::Published));
+    std::string name = findName(bytes);
+    impl.node().broadcast(std::move(name), base::toBytes(bytes),
+                          impl.trackMessage(callback.release(), library::Origin::Published));
 }
 
 std::string Channel::findName(std::string_view message) const {

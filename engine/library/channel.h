@@ -67,7 +67,7 @@ public:
     /// fails if there are no peers. A failure needs no retry, because push/pull repairs it. Check
     /// the result of Cluster::leave() before the program exits. It hands the current state to a
     /// peer, and fails for an unsent message only if no peer has received that state.
-    void publish(std::string_view message, Cluster::Callback callback = {});
+    void publish(Cluster::Payload message, Cluster::Completion callback = {});
 
 private:
     explicit Channel(Replica replica);

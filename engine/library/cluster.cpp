@@ -136,29 +136,29 @@ OperationResult Cluster::waitForJoin(std::chrono::nanoseconds timeout) const {
     return m_impl->node().waitForJoin(makeDeadline(timeout)).result;
 }
 
-void Cluster::join(std::vector<std::string> seeds, Callback callback) {
+void Cluster::join(std::vector<std::string> seeds, Completion callback) {
     m_impl->node().join(std::move(seeds),
-                        std::bind_front(&Impl::report, m_impl.get(), std::move(callback)));
+                        std::bind_front(&Impl::report, m_impl.get(), callback.release()));
 }
 
-void Cluster::broadcast(std::string_view bytes, Callback callback) {
+void Cluster::broadcast(Payload bytes, Completion callback) {
     broadcastNamed(/*name=*/{}, bytes, std::move(callback));
 }
 
-void Cluster::broadcastNamed(std::string_view name, std::string_view bytes, Callback callback) {
-    m_impl->node().broadcast(std::string(name), base::toBytes(bytes),
-                             m_impl->trackMessage(std::move(callback)));
+void Cluster::broadcastNamed(std::string_view name, Payload bytes, Completion callback) {
+    m_impl->node().broadcast(std::string(name), base::toBytes(bytes.view()),
+                             m_impl->trackMessage(callback.release()));
 }
 
-void Cluster::send(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->node().send({{std::string(member), m_impl->trackMessage(std::move(callback))}},
-                        base::asBytes(bytes));
+void Cluster::send(std::string_view member, Payload bytes, Completion callback) {
+    m_impl->node().send({{std::string(member), m_impl->trackMessage(callback.release())}},
+                        base::asBytes(bytes.view()));
 }
 
-void Cluster::sendToMembers(const std::vector<std::string>& members, std::string_view bytes,
-                            MemberCallback callback) {
+void Cluster::sendToMembers(const std::vector<std::string>& members, Payload bytes,
+                            MemberCompletion callback) {
     // All results go to the same object, which may have state.
-    const auto shared = std::make_shared<MemberCallback>(std::move(callback));
+    const auto shared = std::make_shared<MemberCallback>(callback.release());
     std::vector<library::MemberThread::Recipient> recipients;
     for (const std::string& member : members) {
         Callback forMember;
@@ -169,32 +169,33 @@ void Cluster::sendToMembers(const std::vector<std::string>& members, std::string
         }
         recipients.push_back({member, m_impl->trackMessage(std::move(forMember))});
     }
-    m_impl->node().send(std::move(recipients), base::asBytes(bytes));
+    m_impl->node().send(std::move(recipients), base::asBytes(bytes.view()));
 }
 
-void Cluster::sendToPeers(std::string_view bytes, Callback callback) {
-    m_impl->sendToPeers(bytes, std::move(callback), library::Origin::Direct);
+void Cluster::sendToPeers(Payload bytes, Completion callback) {
+    m_impl->sendToPeers(bytes.view(), callback.release(), library::Origin::Direct);
 }
 
-void Cluster::sendReliableToAddress(std::string_view address, std::string_view bytes,
-                                    Callback callback) {
-    library::CompletionCallback done = m_impl->trackMessage(std::move(callback));
+void Cluster::sendReliableToAddress(std::string_view address, Payload bytes, Completion callback) {
+    library::CompletionCallback done = m_impl->trackMessage(callback.release());
     if (const auto to = parseDestination(address)) {
-        m_impl->node().send({{to->toString(), std::move(done), *to}}, base::asBytes(bytes));
+        m_impl->node().send({{to->toString(), std::move(done), *to}}, base::asBytes(bytes.view()));
     } else {
         done(library::makeFailure(to.failure()));
     }
 }
 
-void Cluster::sendBestEffort(std::string_view member, std::string_view bytes, Callback callback) {
-    m_impl->node().postCommand(swim::SendBestEffort{std::string(member), base::toBytes(bytes)},
-                               m_impl->trackMessage(std::move(callback)));
+void Cluster::sendBestEffort(std::string_view member, Payload bytes, Completion callback) {
+    m_impl->node().postCommand(
+        swim::SendBestEffort{std::string(member), base::toBytes(bytes.view())},
+        m_impl->trackMessage(callback.release()));
 }
 
-void Cluster::sendToAddress(std::string_view address, std::string_view bytes, Callback callback) {
-    library::CompletionCallback done = m_impl->trackMessage(std::move(callback));
+void Cluster::sendToAddress(std::string_view address, Payload bytes, Completion callback) {
+    library::CompletionCallback done = m_impl->trackMessage(callback.release());
     if (const auto to = parseDestination(address)) {
-        m_impl->node().postCommand(swim::SendToAddress{*to, base::toBytes(bytes)}, std::move(done));
+        m_impl->node().postCommand(swim::SendToAddress{*to, base::toBytes(bytes.view())},
+                                   std::move(done));
     } else {
         done(library::makeFailure(to.failure()));
     }
@@ -205,14 +206,14 @@ OperationResult Cluster::flush(std::chrono::nanoseconds timeout) {
     return m_impl->pending.flush(makeDeadline(timeout));
 }
 
-void Cluster::ping(std::string_view member, Callback callback) {
+void Cluster::ping(std::string_view member, Completion callback) {
     m_impl->node().postCommand(swim::SendPing{std::string(member)},
-                               m_impl->wrapCallback(std::move(callback)));
+                               m_impl->wrapCallback(callback.release()));
 }
 
-void Cluster::pingAddress(std::string_view address, Callback callback) {
+void Cluster::pingAddress(std::string_view address, Completion callback) {
     library::MemberThread& node = m_impl->node();
-    library::CompletionCallback done = m_impl->wrapCallback(std::move(callback));
+    library::CompletionCallback done = m_impl->wrapCallback(callback.release());
     if (const auto to = parseDestination(address)) {
         node.postCommand(swim::SendPing{/*node=*/{}, *to}, std::move(done));
     } else {
@@ -220,37 +221,38 @@ void Cluster::pingAddress(std::string_view address, Callback callback) {
     }
 }
 
-void Cluster::setMeta(std::string_view meta, Callback callback) {
-    m_impl->node().setMeta(std::string(meta), m_impl->trackMessage(std::move(callback)));
+void Cluster::setMeta(Payload meta, Completion callback) {
+    m_impl->node().setMeta(std::string(meta.view()), m_impl->trackMessage(callback.release()));
 }
 
-void Cluster::setState(std::string_view state, Callback callback) {
-    m_impl->node().setState(std::string(state), m_impl->trackMessage(std::move(callback)));
-    m_impl->hasPublishedState = !state.empty();
+void Cluster::setState(Payload state, Completion callback) {
+    m_impl->node().setState(std::string(state.view()), m_impl->trackMessage(callback.release()));
+    m_impl->hasPublishedState = !state.view().empty();
 }
 
-void Cluster::setAckPayload(std::string_view payload, Callback callback) {
-    m_impl->node().setAckPayload(std::string(payload), m_impl->wrapCallback(std::move(callback)));
+void Cluster::setAckPayload(Payload payload, Completion callback) {
+    m_impl->node().setAckPayload(std::string(payload.view()),
+                                 m_impl->wrapCallback(callback.release()));
 }
 
-void Cluster::addKey(std::string_view key, Callback callback) {
+void Cluster::addKey(std::string_view key, Completion callback) {
     m_impl->node().changeKey(library::KeyChange::Add, key,
-                             m_impl->wrapCallback(std::move(callback)));
+                             m_impl->wrapCallback(callback.release()));
 }
 
-void Cluster::useKey(std::string_view key, Callback callback) {
+void Cluster::useKey(std::string_view key, Completion callback) {
     m_impl->node().changeKey(library::KeyChange::Use, key,
-                             m_impl->wrapCallback(std::move(callback)));
+                             m_impl->wrapCallback(callback.release()));
 }
 
-void Cluster::removeKey(std::string_view key, Callback callback) {
+void Cluster::removeKey(std::string_view key, Completion callback) {
     m_impl->node().changeKey(library::KeyChange::Remove, key,
-                             m_impl->wrapCallback(std::move(callback)));
+                             m_impl->wrapCallback(callback.release()));
 }
 
-void Cluster::setGossipVerify(bool incoming, bool outgoing, Callback callback) {
+void Cluster::setGossipVerify(bool incoming, bool outgoing, Completion callback) {
     m_impl->node().postCommand(swim::SetGossipVerify{incoming, outgoing},
-                               m_impl->wrapCallback(std::move(callback)));
+                               m_impl->wrapCallback(callback.release()));
 }
 
 OperationResult Cluster::leave(std::chrono::nanoseconds timeout) {

@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "engine/library/parameters.h"
+
 /// Public API of the Swimscope library: gossip cluster membership compatible with HashiCorp
 /// memberlist.
 namespace swimscope {
@@ -360,6 +362,13 @@ public:
     using Callback = std::function<void(const OperationResult&)>;
     /// Receives the result for one of several members inside run() or dispatch(). May be empty.
     using MemberCallback = std::function<void(const std::string& member, const OperationResult&)>;
+    /// Parameter for a Callback or a move-only callable. To store a callback, use Callback.
+    using Completion = cluster_api::Completion<const OperationResult&>;
+    /// Parameter for a MemberCallback or a move-only callable.
+    using MemberCompletion = cluster_api::Completion<const std::string&, const OperationResult&>;
+    /// Parameter for text, or for a span, vector or array of bytes. Each method copies the bytes
+    /// before it returns.
+    using Payload = cluster_api::Payload;
 
     /// Binds the sockets, starts the background thread and begins joining Config::seeds. Returns
     /// null and sets `error` if the configuration is invalid, the address is in use or file
@@ -403,18 +412,18 @@ public:
     /// Makes one attempt to join through all `seeds` in parallel. Succeeds as soon as one responds,
     /// unless the local node's name is taken. If all fail, the code is that of the seed that got
     /// furthest. Config::seeds are joined automatically and need no call.
-    void join(std::vector<std::string> seeds, Callback callback = {});
+    void join(std::vector<std::string> seeds, Completion callback = {});
 
     /// Gossips `bytes` to a few random members. Receivers do not relay them unless their
     /// application does; use Channel to reach every member. The limit is broadcastLimit().
     /// Completes after memberlist's retransmit limit is reached, typically in
     /// about a second. Broadcasts are queued while there are no peers. Beyond 100,000 broadcasts or
     /// 64 MiB, the most transmitted ones fail.
-    void broadcast(std::string_view bytes, Callback callback = {});
+    void broadcast(Payload bytes, Completion callback = {});
     /// Like broadcast(), but replaces a queued broadcast with the same `name`, which then completes
     /// successfully. The name has at most 255 bytes and is not transmitted. An empty name replaces
     /// nothing.
-    void broadcastNamed(std::string_view name, std::string_view bytes, Callback callback = {});
+    void broadcastNamed(std::string_view name, Payload bytes, Completion callback = {});
     /// Sends up to 20 MiB to the named member over a new TCP connection. Completes when the member
     /// closes the connection within the TCP timeout. The protocol has no acknowledgment, so a
     /// member with a shorter timeout may not have read the data. An empty message fails, because
@@ -427,21 +436,20 @@ public:
     /// 64 MiB are waiting, those to unresponsive members fail first. A message that has timed out
     /// may still be delivered. A member that is already dead or has left is still dialed, and one
     /// failure then fails all its waiting messages.
-    void send(std::string_view member, std::string_view bytes, Callback callback = {});
+    void send(std::string_view member, Payload bytes, Completion callback = {});
     /// Like send() for each of `members`, but compresses `bytes` once and counts them once toward
     /// the 64 MiB. Invokes `callback` once per element of `members`.
-    void sendToMembers(const std::vector<std::string>& members, std::string_view bytes,
-                       MemberCallback callback = {});
+    void sendToMembers(const std::vector<std::string>& members, Payload bytes,
+                       MemberCompletion callback = {});
     /// Like sendToMembers() for all of members() except the local node, with one result. Fails with
     /// ErrorCode::NoPeers if there is no such member, and otherwise with the first failure.
-    void sendToPeers(std::string_view bytes, Callback callback = {});
+    void sendToPeers(Payload bytes, Completion callback = {});
     /// Like send(), but to "IP:PORT", which need not belong to a member.
-    void sendReliableToAddress(std::string_view address, std::string_view bytes,
-                               Callback callback = {});
+    void sendReliableToAddress(std::string_view address, Payload bytes, Completion callback = {});
     /// Sends one UDP packet to the named member. Success does not confirm delivery.
-    void sendBestEffort(std::string_view member, std::string_view bytes, Callback callback = {});
+    void sendBestEffort(std::string_view member, Payload bytes, Completion callback = {});
     /// Like sendBestEffort(), but to "IP:PORT", which need not belong to a member.
-    void sendToAddress(std::string_view address, std::string_view bytes, Callback callback = {});
+    void sendToAddress(std::string_view address, Payload bytes, Completion callback = {});
     /// Blocks until all earlier sends, broadcasts and calls of setMeta() and setState() have
     /// completed, for at most `timeout`. Fails with ErrorCode::Timeout if some are still pending,
     /// as broadcasts are while there are no peers. Also fails if any has failed since the previous
@@ -451,30 +459,30 @@ public:
         std::chrono::nanoseconds timeout = std::chrono::seconds(30));
 
     /// Pings the named member. On success, OperationResult::elapsed is the round-trip time.
-    void ping(std::string_view member, Callback callback);
+    void ping(std::string_view member, Completion callback);
     /// Like ping(), but to "IP:PORT". The ping names no recipient, so any node there acks it.
-    void pingAddress(std::string_view address, Callback callback);
+    void pingAddress(std::string_view address, Completion callback);
     /// Replaces the local node's metadata and gossips the update. Fails if `meta` exceeds 512
     /// bytes.
-    void setMeta(std::string_view meta, Callback callback = {});
+    void setMeta(Payload meta, Completion callback = {});
     /// Replaces the application state that each push/pull carries to a peer's onRemoteState. Sends
     /// nothing by itself. Fails above 20 MiB. With encryption, peers apply that limit to the state
     /// and the member list together.
-    void setState(std::string_view state, Callback callback = {});
+    void setState(Payload state, Completion callback = {});
     /// Replaces the payload that each ack carries to a peer's onPingComplete. Fails above 1,024
     /// bytes, so that an ack always fits in one packet.
-    void setAckPayload(std::string_view payload, Callback callback = {});
+    void setAckPayload(Payload payload, Completion callback = {});
 
     /// Adds a key for decryption, in the format of Config::keys. Fails if Config::keys was empty.
     /// To rotate a key without downtime, call addKey(), useKey() and removeKey(), and complete each
     /// step on all members before the next one.
-    void addKey(std::string_view key, Callback callback = {});
+    void addKey(std::string_view key, Completion callback = {});
     /// Makes an added key the primary key, which encrypts all outgoing traffic.
-    void useKey(std::string_view key, Callback callback = {});
+    void useKey(std::string_view key, Completion callback = {});
     /// Removes a key. Fails for the primary key.
-    void removeKey(std::string_view key, Callback callback = {});
+    void removeKey(std::string_view key, Completion callback = {});
     /// Changes Config::gossipVerifyIncoming and Config::gossipVerifyOutgoing.
-    void setGossipVerify(bool incoming, bool outgoing, Callback callback = {});
+    void setGossipVerify(bool incoming, bool outgoing, Completion callback = {});
 
     /// Leaves the cluster gracefully, and hands the application state to up to three peers. Blocks
     /// until the leave message has reached its retransmit limit; peers do not acknowledge it. Then

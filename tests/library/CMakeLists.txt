@@ -59,6 +59,13 @@ file(CONFIGURE OUTPUT guide.cpp CONTENT "#include <iostream>\n#include <map>\n#i
 #include <thread>\n#include <swimscope/channel.h>\nint main() {\n@body@}\n")
 add_step(guide installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/guide.cpp)
+# Instantiates the templates of the headers under strict flags.
+string(REGEX REPLACE ".*move-only:\n\n```cpp\n([^`]*)```.*" "\\1" body "${text}")
+file(CONFIGURE OUTPUT move_only.cpp CONTENT "#include <future>\n#include <print>
+#include <swimscope/cluster.h>\nvoid sendRecord(swimscope::Cluster* cluster) {\n@body@}\n")
+separate_arguments(flags UNIX_COMMAND "${CMAKE_CXX_FLAGS} ${strict}")
+add_step(move_only installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only ${flags}
+  -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/move_only.cpp)
 add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
   "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script} CONFIGURATIONS full)

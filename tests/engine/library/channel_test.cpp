@@ -1,9 +1,11 @@
 #include "engine/library/channel.h"
 
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <set>
+#include <span>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -96,6 +98,17 @@ TEST(Channel, GossipsUpToHalfAPacketAndSendsLargerMessagesOverTcp) {
         ASSERT_TRUE(runReplicas({&a, &b}, [&] { return a.lines.contains(line); }));
         EXPECT_EQ(b.cluster().metrics().tcpDialed - dialed, size == 700 ? 0U : 1U);
     }
+}
+
+TEST(Channel, PublishesAByteSpanWithAMoveOnlyCallback) {
+    LineReplica a("a");
+    LineReplica b("b", {a.cluster().address()});
+    const std::string line("key \0\xff", 6);
+    int calls = 0;
+    b.channel->publish(
+        std::as_bytes(std::span(line)),
+        [&calls, step = std::make_unique<int>(1)](const OperationResult&) { calls += *step; });
+    EXPECT_TRUE(runReplicas({&a, &b}, [&] { return a.lines.contains(line) && calls == 1; }));
 }
 
 TEST(Channel, RelaysOnlyANewSmallMessage) {

@@ -1,9 +1,12 @@
 #include "engine/library/cluster.h"
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <csignal>
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <future>
 #include <map>
@@ -11,6 +14,7 @@
 #include <optional>
 #include <random>
 #include <set>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -149,6 +153,77 @@ TEST(Cluster, DeliversMessagesUnchanged) {
     }
     EXPECT_FALSE(a.messages[1].reliable);
     EXPECT_EQ(a.messages[1].from, b->address());
+}
+
+TEST(Cluster, SendsByteRangesUnchanged) {
+    TestNode a(TestNode::makeConfig("a"), Timing::Lan);
+    TestNode b(TestNode::makeConfig("b", {a->address()}), Timing::Lan);
+    ASSERT_TRUE(b->waitForJoin(2min).ok);
+    const std::array bytes{std::byte{0}, std::byte{0xff}, std::byte{1}};
+    const unsigned char array[] = {2, 0};
+    const char text[8] = "text";
+    b->send("a", std::span(bytes));
+    b->send("a", std::vector<std::uint8_t>{0, 3});
+    b->send("a", std::vector<char>{4, 0});
+    b->send("a", array);
+    b->send("a", text);
+    b->send("a", {text, 5});
+    b->setMeta(bytes);
+    ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return a.messages.size() == 6; }));
+    std::set<std::string> received;
+    for (const Message& message : a.messages) {
+        received.insert(message.bytes);
+    }
+    using namespace std::string_literals;
+    EXPECT_EQ(received, (std::set{"\0\xff\1"s, "\0\3"s, "\4\0"s, "\2\0"s, "text"s, "text\0"s}));
+    ASSERT_TRUE(dispatchUntil({&a, &b}, [&] { return !a.updated.empty(); }));
+    EXPECT_EQ(a.updated[0].meta, "\0\xff\1"s);
+}
+
+TEST(Cluster, InvokesMoveOnlyCallbacks) {
+    TestNode a("a");
+    std::promise<ErrorCode> promise;
+    std::future<ErrorCode> code = promise.get_future();
+    a->send("absent", "hello", [promise = std::move(promise)](const auto& result) mutable {
+        promise.set_value(result.code);
+    });
+    // The type traits report this lambda as copyable, although a copy does not compile.
+    std::vector<std::promise<std::string>> promises(2);
+    std::future<std::string> first = promises[0].get_future();
+    std::future<std::string> second = promises[1].get_future();
+    a->sendToMembers({"x", "y"}, "hello",
+                     [promises = std::move(promises)](const std::string& member,
+                                                      const OperationResult&) mutable {
+                         promises.back().set_value(member);
+                         promises.pop_back();
+                     });
+    const auto isReady = [](const auto& future) {
+        return future.wait_for(0s) == std::future_status::ready;
+    };
+    ASSERT_TRUE(dispatchUntil({&a}, [&] { return isReady(code) && isReady(first); }));
+    EXPECT_EQ(code.get(), ErrorCode::UnknownMember);
+    EXPECT_EQ((std::set{first.get(), second.get()}), (std::set<std::string>{"x", "y"}));
+}
+
+TEST(Cluster, DestructorBreaksPromiseOfPendingCallback) {
+    TestNode a("a");
+    std::packaged_task<void(const OperationResult&)> task([](const OperationResult&) {});
+    std::future<void> future = task.get_future();
+    a->ping("absent", std::move(task));
+    a.cluster.reset();
+    ASSERT_EQ(future.wait_for(0s), std::future_status::ready);
+    EXPECT_THROW(future.get(), std::future_error);
+}
+
+TEST(Cluster, ReportsFailureAsNoticeForEachKindOfEmptyCallback) {
+    TestNode a("a");
+    void (*const pointer)(const OperationResult&) = nullptr;
+    a->send("absent", "hello", {});
+    a->send("absent", "hello", nullptr);
+    a->send("absent", "hello", pointer);
+    a->send("absent", "hello", Cluster::Callback());
+    a->send("absent", "hello", std::function<bool(OperationResult)>());
+    EXPECT_TRUE(dispatchUntil({&a}, [&] { return a.notices.size() == 5; }));
 }
 
 TEST(Cluster, DeliversBurstOfSends) {

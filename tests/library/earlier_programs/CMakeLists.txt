@@ -13,3 +13,6 @@ foreach(source ${sources})
   add_executable(${program} ${source})
   target_link_libraries(${program} PRIVATE Swimscope::cluster Swimscope::node)
 endforeach()
+
+add_library(idioms OBJECT idioms.cpp)
+target_link_libraries(idioms PRIVATE Swimscope::cluster)
