@@ -1,14 +1,19 @@
 #pragma once
 
+#include <array>
 #include <atomic>
+#include <bit>
 #include <chrono>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <format>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -26,11 +31,19 @@ enum class MemberState : std::uint8_t {
     Left,     ///< Left the cluster gracefully.
 };
 
+// Each operator== compares all fields. It is a template, so that a program's own operator takes
+// precedence instead of being ambiguous.
+
 /// Versions of one protocol that a member supports and uses.
 struct VersionRange {
     std::uint8_t min = 0;
     std::uint8_t max = 0;
     std::uint8_t current = 0;
+
+    template <typename = void>
+    bool operator==(const VersionRange& other) const {
+        return min == other.min && max == other.max && current == other.current;
+    }
 };
 
 /// Snapshot of one entry in the local member list.
@@ -50,6 +63,13 @@ struct Member {
 
     /// Returns `ip` and `port` as one text, such as "10.0.0.1:7946" or "[fd00::1]:7946".
     std::string address() const;
+
+    template <typename = void>
+    bool operator==(const Member& other) const {
+        return std::tie(name, ip, port, meta, state, protocol, delegate) ==
+               std::tie(other.name, other.ip, other.port, other.meta, other.state, other.protocol,
+                        other.delegate);
+    }
 };
 
 /// A user message from another member. memberlist does not transmit the sender's name, so an
@@ -61,6 +81,11 @@ struct Message {
     std::string bytes;
     /// True if the message arrived over TCP, false if it arrived by gossip or in a UDP packet.
     bool reliable = false;
+
+    template <typename = void>
+    bool operator==(const Message& other) const {
+        return from == other.from && bytes == other.bytes && reliable == other.reliable;
+    }
 };
 
 /// Cause of a failure. Later releases may add codes.
@@ -102,6 +127,11 @@ struct Error {
     ErrorCode code = ErrorCode::None;
     /// English description. Its wording may change between releases.
     std::string text;
+
+    template <typename = void>
+    bool operator==(const Error& other) const {
+        return code == other.code && text == other.text;
+    }
 };
 
 /// Result of a Cluster operation.
@@ -115,6 +145,15 @@ struct OperationResult {
     std::chrono::nanoseconds elapsed{};
     /// ErrorCode::None exactly if `ok` is true.
     ErrorCode code = ErrorCode::None;
+
+    /// Returns `ok`.
+    explicit operator bool() const noexcept { return ok; }
+
+    template <typename = void>
+    bool operator==(const OperationResult& other) const {
+        return std::tie(ok, text, elapsed, code) ==
+               std::tie(other.ok, other.text, other.elapsed, other.code);
+    }
 };
 
 /// Whether the local node is part of a cluster.
@@ -173,6 +212,12 @@ struct Metrics {
     std::uint64_t queuedSends = 0;
     /// Events and results that wait for Cluster::run() or dispatch().
     std::uint64_t queuedEvents = 0;
+
+    template <typename = void>
+    bool operator==(const Metrics& other) const {
+        using Counters = std::array<std::uint64_t, sizeof(Metrics) / sizeof(std::uint64_t)>;
+        return std::bit_cast<Counters>(*this) == std::bit_cast<Counters>(other);
+    }
 };
 
 /// memberlist's timing presets (probe interval, timeouts and gossip rate) for different networks.
@@ -525,4 +570,44 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
+namespace cluster_api {
+
+template <typename T>
+concept Formattable = OneOf<T, MemberState, ErrorCode, JoinState, NoticeLevel, Timing, VersionRange,
+                            Member, Message, Error, OperationResult, Metrics>;
+
+/// Returns the text that std::format writes for the value.
+std::string toText(MemberState state);
+std::string toText(ErrorCode code);
+std::string toText(JoinState state);
+std::string toText(NoticeLevel level);
+std::string toText(Timing timing);
+std::string toText(const VersionRange& versions);
+std::string toText(const Member& member);
+std::string toText(const Message& message);
+std::string toText(const Error& error);
+std::string toText(const OperationResult& result);
+std::string toText(const Metrics& metrics);
+
+}  // namespace cluster_api
+
 }  // namespace swimscope
+
+/// Formats a value for a log, with the options of a string, as in `{:>8}`. An enumerator gives its
+/// name, a Member its escaped name and address, a Message its size and source, an Error or
+/// OperationResult its text, and Metrics `name=value` pairs. The wording may change between
+/// releases.
+///
+/// `Char` is a parameter so that a program's own formatter is more specialized, and is selected.
+template <swimscope::cluster_api::Formattable T, std::same_as<char> Char>
+struct std::formatter<T, Char> {
+    constexpr auto parse(std::format_parse_context& context) { return m_text.parse(context); }
+
+    template <typename Context>
+    auto format(const T& value, Context& context) const {
+        return m_text.format(swimscope::cluster_api::toText(value), context);
+    }
+
+private:
+    std::formatter<std::string_view, Char> m_text;
+};

@@ -76,3 +76,34 @@ bool initializeAggregates() {
     const auto [ok, text, elapsed, code] = OperationResult{.ok = true, .text = member.name};
     return ok;
 }
+
+// The program's own operators and formatters take precedence over those of the library.
+
+struct Own {};
+
+Own operator==(const Message&, const Message&);
+Own operator!=(const Error&, const Error&);
+namespace swimscope {
+Own operator==(const Member&, const Member&);
+}
+static_assert(std::is_same_v<decltype(Message() == Message()), Own>);
+static_assert(std::is_same_v<decltype(Error() != Error()), Own>);
+static_assert(std::is_same_v<decltype(Member() == Member()), Own>);
+
+Own operator!(const OperationResult&);
+static_assert(std::is_same_v<decltype(!OperationResult()), Own>);
+
+Own toText(MemberState);
+Own toString(MemberState);
+static_assert(std::is_same_v<decltype(toText(MemberState())), decltype(toString(MemberState()))>);
+
+template <>
+struct std::formatter<Member> : Own {};
+template <typename Char>
+struct std::formatter<Message, Char> : Own {};
+template <typename Enum>
+    requires std::is_enum_v<Enum>
+struct std::formatter<Enum> : Own {};
+static_assert(std::is_base_of_v<Own, std::formatter<Member>>);
+static_assert(std::is_base_of_v<Own, std::formatter<Message>>);
+static_assert(std::is_base_of_v<Own, std::formatter<MemberState>>);
