@@ -83,7 +83,7 @@ install(DIRECTORY ${include}/swimscope DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
   COMPONENT development)
 configure_package_config_file(SwimscopeConfig.cmake.in SwimscopeConfig.cmake
   INSTALL_DESTINATION ${cmake_files} NO_SET_AND_CHECK_MACRO)
-write_basic_package_version_file(SwimscopeConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(SwimscopeAnyNewerVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/SwimscopeConfig.cmake
-  ${CMAKE_CURRENT_BINARY_DIR}/SwimscopeConfigVersion.cmake
+  ${CMAKE_CURRENT_BINARY_DIR}/SwimscopeAnyNewerVersion.cmake SwimscopeConfigVersion.cmake
   DESTINATION ${cmake_files} COMPONENT development)

@@ -33,6 +33,9 @@ add_step(earlier_programs installed_library "" ${CMAKE_COMMAND} ${project}
   -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/earlier_programs
   -DTO=${CMAKE_CURRENT_BINARY_DIR}/earlier_programs
   "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
+add_step(package_version installed_library "" ${CMAKE_COMMAND} -DPREFIX=${installed}
+  -DVERSION=${PROJECT_VERSION} -DTO=${CMAKE_CURRENT_BINARY_DIR}/package_version
+  -P ${CMAKE_CURRENT_SOURCE_DIR}/package_version.cmake)
 # Checks that every low-level API name in the comparison with memberlist exists.
 set(parity ${PROJECT_SOURCE_DIR}/docs/reference/parity.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${parity})

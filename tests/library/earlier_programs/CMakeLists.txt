@@ -3,7 +3,7 @@
 cmake_minimum_required(VERSION 4.4)
 project(earlier_programs LANGUAGES CXX)
 
-find_package(Swimscope REQUIRED)
+find_package(Swimscope 0.8 REQUIRED)
 file(GLOB sources ${PROJECT_SOURCE_DIR}/../../vectors/library_*/*.cpp)
 if(NOT sources)
   message(FATAL_ERROR "Cannot find the programs in tests/vectors")
