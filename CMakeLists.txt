@@ -9,6 +9,9 @@ if(PROJECT_IS_TOP_LEVEL)
   option(BUILD_TESTING "Build the tests" OFF)
   # A build of single files takes several times as long.
   option(CMAKE_UNITY_BUILD "Compile each layer as one unit" ON)
+elseif(NOT DEFINED CMAKE_UNITY_BUILD)
+  # Unlike an option, a variable does not affect the targets of the parent project.
+  set(CMAKE_UNITY_BUILD ON)
 endif()
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
 option(SWIMSCOPE_FAST_CORE "Compile the protocol core with -O2 in a debug build" OFF)

@@ -69,10 +69,17 @@ file(CONFIGURE OUTPUT move_only.cpp CONTENT "#include <future>\n#include <print>
 separate_arguments(flags UNIX_COMMAND "${CMAKE_CXX_FLAGS} ${strict}")
 add_step(move_only installed_library "" ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only ${flags}
   -I${installed}/include ${CMAKE_CURRENT_BINARY_DIR}/move_only.cpp)
-add_step(subproject "" "" ${CMAKE_COMMAND} ${project}
-  -DFROM=${CMAKE_CURRENT_SOURCE_DIR}/subproject -DTO=${CMAKE_CURRENT_BINARY_DIR}/subproject
-  "-DFLAGS=${CMAKE_CXX_FLAGS}" -P ${script} CONFIGURATIONS full)
-set_tests_properties(library.subproject PROPERTIES COST 100)
+# Each of these compiles the library again, which finds nothing new under a sanitizer.
+if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  foreach(method fetch install)
+    add_step(guide_${method} "" "" ${CMAKE_COMMAND} ${project} -DMETHOD=${method}
+      -DSOURCE=${PROJECT_SOURCE_DIR} -DTO=${CMAKE_CURRENT_BINARY_DIR}/guide_${method}
+      "-DFLAGS=${CMAKE_CXX_FLAGS}" -DEXAMPLES_TEST=$<TARGET_FILE:examples_test>
+      -P ${CMAKE_CURRENT_SOURCE_DIR}/follow_guide.cmake CONFIGURATIONS full)
+    set_tests_properties(library.guide_${method} PROPERTIES COST 100
+      PASS_REGULAR_EXPRESSION "PASSED  . 1 test")
+  endforeach()
+endif()
 if(TARGET swimscope_reference)
   add_step(reference "" "" ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR}
     --target swimscope_reference CONFIGURATIONS full)

@@ -1,3 +1,5 @@
+#include <cstdlib>
+
 #include "running.h"
 #include "tests/support/loopback_address.h"
 
@@ -5,7 +7,10 @@ namespace swimscope::examples {
 namespace {
 
 std::string program(const std::string& name) {
-    return SWIMSCOPE_EXAMPLES "/" + name + "/" + name;
+    // follow_guide.cmake selects its own build.
+    const char* selected = std::getenv("SWIMSCOPE_EXAMPLES");
+    const std::string folder = selected != nullptr ? selected : SWIMSCOPE_EXAMPLES;
+    return folder + "/" + name + "/" + name;
 }
 
 TEST(Hello, JoinsLateSeedAndSendsGreeting) {

@@ -1,0 +1,78 @@
+# Builds the example hello in the folder TO as the library guide of the checkout SOURCE describes.
+# METHOD is "fetch" for FetchContent from a git URL, or "install" for an installed prefix.
+cmake_minimum_required(VERSION 4.4)
+
+function(run_in folder)
+  execute_process(COMMAND ${ARGN} WORKING_DIRECTORY ${folder} COMMAND_ERROR_IS_FATAL ANY)
+endfunction()
+
+# Sets `block` to the guide's code block that starts with `start`.
+function(read_block start)
+  file(READ ${SOURCE}/docs/guides/library.md guide)
+  if(NOT guide MATCHES "```\n(${start}[^`]*)```")
+    message(FATAL_ERROR "Cannot find the block '${start}' in the library guide")
+  endif()
+  set(block "${CMAKE_MATCH_1}" PARENT_SCOPE)
+endfunction()
+
+# A copy includes uncommitted changes, and needs no repository in SOURCE.
+set(clone ${TO}/swimscope)
+file(REMOVE_RECURSE ${TO})
+file(COPY ${SOURCE}/CMakeLists.txt ${SOURCE}/engine ${SOURCE}/packaging DESTINATION ${clone})
+file(COPY ${SOURCE}/engine/library/examples/hello DESTINATION ${TO} PATTERN *.go EXCLUDE)
+set(project ${TO}/hello)
+
+if(METHOD STREQUAL fetch)
+  # Git's variables, as in a hook, would redirect the commands to another repository.
+  foreach(variable GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE)
+    unset(ENV{${variable}})
+  endforeach()
+  set(ENV{GIT_CONFIG_GLOBAL} ${TO}/gitconfig)
+  file(WRITE ${TO}/gitconfig "[user]\nname = Test\nemail = test@example.com\n")
+  run_in(${clone} git init --quiet --initial-branch=main)
+  run_in(${clone} git add .)
+  run_in(${clone} git commit --quiet --message=Copy)
+  read_block(cmake_minimum_required)
+  string(REPLACE /path/to/swimscope ${clone} block "${block}")
+  file(WRITE ${project}/CMakeLists.txt "${block}" [[
+# The library must be linkable into a plugin.
+add_library(plugin MODULE hello.cpp)
+target_link_libraries(plugin PRIVATE Swimscope::cluster)
+get_target_property(is_unity hello UNITY_BUILD)
+if(is_unity)
+  message(FATAL_ERROR "The library has enabled a unity build of the program")
+endif()
+]])
+  set(library_build ${TO}/examples/hello/_deps/swimscope-build)
+else()
+  set(PREFIX ${TO}/prefix)
+  read_block("cmake -B build/library")
+  string(REPLACE "$HOME/.local" ${PREFIX} block "${block}")
+  set(ENV{CXX} ${CXX})
+  set(ENV{CXXFLAGS} "${FLAGS}")
+  set(ENV{CMAKE_BUILD_TYPE} ${BUILD_TYPE})
+  file(WRITE ${TO}/install.sh "${block}")
+  run_in(${clone} sh -e ${TO}/install.sh)
+  if(EXISTS ${PREFIX}/bin OR EXISTS ${PREFIX}/share)
+    message(FATAL_ERROR "The commands have installed more than the library")
+  endif()
+  set(library_build ${clone}/build/library)
+endif()
+
+block()
+  set(FROM ${project})
+  set(TO ${TO}/examples/hello)
+  include(${CMAKE_CURRENT_LIST_DIR}/build_project.cmake)
+endblock()
+
+file(GLOB_RECURSE objects ${library_build}/engine/*.o)
+list(TRANSFORM objects REPLACE "[.]dir/.*" "" OUTPUT_VARIABLE layers)
+list(REMOVE_DUPLICATES layers)
+list(LENGTH objects object_count)
+list(LENGTH layers layer_count)
+if(layer_count EQUAL 0 OR NOT object_count EQUAL layer_count)
+  message(FATAL_ERROR "Expected one unit per layer, but found ${object_count} in ${layer_count}")
+endif()
+
+set(ENV{SWIMSCOPE_EXAMPLES} ${TO}/examples)
+run_in(${TO} ${EXAMPLES_TEST} --gtest_filter=Hello.Joins*)
