@@ -24,7 +24,7 @@ add_library(swimscope_public_library ${objects})
 add_library(Swimscope::cluster ALIAS swimscope_public_library)
 # Increment SOVERSION on every ABI change.
 set_target_properties(swimscope_public_library PROPERTIES OUTPUT_NAME swimscope EXPORT_NAME cluster
-  VERSION ${PROJECT_VERSION} SOVERSION 5 LINKER_LANGUAGE CXX)
+  VERSION ${PROJECT_VERSION} SOVERSION 6 LINKER_LANGUAGE CXX)
 target_compile_features(swimscope_public_library INTERFACE cxx_std_23)
 target_include_directories(swimscope_public_library INTERFACE
   $<BUILD_INTERFACE:${include}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
