@@ -124,6 +124,20 @@ MapLayout placeSquares(const MapSnapshot& map, const MapCardGrid& grid,
     return layout;
 }
 
+/// Starts with whole names. An elided name is still better than none.
+QList<QSize> listLabeledPitches(int nameWidth) {
+    constexpr int kMinElidedWidth = 36;
+    constexpr int kWidthStep = 8;
+    QList<QSize> pitches;
+    for (int width = nameWidth; width >= std::min(nameWidth, kMinElidedWidth);
+         width -= kWidthStep) {
+        for (const int height : {22, 18, 16}) {
+            pitches << QSize(height + width + qRound(2 * kMapCardGap), height);
+        }
+    }
+    return pitches;
+}
+
 QList<MapGroup> mergeExcessGroups(const MapSnapshot& map, int capacity) {
     QList<MapGroup> groups = map.groups;
     if (groups.size() <= capacity) {
@@ -187,10 +201,7 @@ std::optional<MapLayout> layOutSquares(const MapSnapshot& map, const MapMetrics&
     const MapCardGrid grid(map, metrics);
     QList<QSize> pitches;
     if (map.nodes.size() <= kMaxLabeledMapNodes) {
-        const int labelWidth = qRound(measureWidestName(map, metrics) + 2 * kMapCardGap);
-        for (const int height : {22, 18}) {
-            pitches << QSize(height + labelWidth, height);
-        }
+        pitches = listLabeledPitches(qRound(measureWidestName(map, metrics)));
     }
     for (int pitch = kMaxPitch; pitch >= kMinPitch; pitch -= 2) {
         pitches << QSize(pitch, pitch);

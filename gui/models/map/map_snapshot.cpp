@@ -11,6 +11,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/map/partition_sides.h"
+#include "gui/models/map/short_names.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
@@ -44,20 +45,6 @@ void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now)
     node.rttText = displayedRttText(record);
     node.losesPings = !node.hasEnded() && record.rtt.size() >= kMinPings && !record.currentRtt();
     node.timer = readSuspicionTimer(record, now);
-}
-
-bool hasLongNodeName(const QStringList& names) {
-    static constexpr int kMaxLabelLetters = 24;
-    return std::ranges::any_of(names,
-                               [](const QString& name) { return name.size() > kMaxLabelLetters; });
-}
-
-/// Returns true if all `names` have the same nonempty QString::section().
-bool hasSharedSection(const QStringList& names, QChar separator, int first, int last) {
-    const QString shared = names.first().section(separator, first, last);
-    return !shared.isEmpty() && std::ranges::all_of(names, [&](const QString& name) {
-        return name.section(separator, first, last) == shared;
-    });
 }
 
 bool isDepartedLocalNode(const NodeRecord* record) {
@@ -332,24 +319,6 @@ MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
                             base::WallTime now, const events::MessageRef& message) {
     return MapSnapshotBuilder(nodes, groupTag, message).build(connectivity, status, now);
-}
-
-QStringList shortenNodeNames(QStringList names) {
-    constexpr int kMaxSharedWords = 8;
-    if (names.size() < 2 || !hasLongNodeName(names)) {
-        return names;
-    }
-    int sharedWords = 0;
-    while (sharedWords < kMaxSharedWords &&
-           hasSharedSection(names, u'-', sharedWords, sharedWords)) {
-        ++sharedWords;
-    }
-    if (sharedWords > 1 && hasLongNodeName(names)) {
-        for (QString& name : names) {
-            name = QChar(u'…') + name.section(u'-', sharedWords - 1);
-        }
-    }
-    return names;
 }
 
 std::vector<std::string> listGroupTags(const NodeStore& store) {

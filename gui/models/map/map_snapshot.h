@@ -124,10 +124,6 @@ MapSnapshot takeMapSnapshot(const NodeTableModel& nodes, const ConnectivityModel
                             const diagnosis::ClusterStatusRef& status, const std::string& groupTag,
                             base::WallTime now, const events::MessageRef& message = nullptr);
 
-/// Removes the leading words that all `names` share, if a name is too long for
-/// a label. The last shared word remains, as in "…worker-1". Distinct names stay distinct.
-QStringList shortenNodeNames(QStringList names);
-
 /// Returns a bounded, sorted list of the tag keys of the peers.
 std::vector<std::string> listGroupTags(const NodeStore& store);
 /// Returns a location key, such as "zone", that has several values, or an empty string. Other tags

@@ -102,8 +102,13 @@ private:
     double findLabelWidth(double nameWidth) const {
         constexpr double kDetailLineWidth = 124;
         constexpr double kInlineDetailWidth = 80;
-        const double wanted = m_style.labelLines > 1 ? std::max(nameWidth, kDetailLineWidth)
-                                                     : nameWidth + kInlineDetailWidth;
+        // Details beside the names must not squeeze a crowded ring into a thin oval.
+        const double roundWidth = std::min(
+            m_metrics.size.height(), kMapLineHeight * static_cast<double>(m_map.nodes.size()));
+        const double spare = (findRoom() - roundWidth) / 2 - nameWidth;
+        const double wanted = m_style.labelLines > 1
+                                  ? std::max(nameWidth, kDetailLineWidth)
+                                  : nameWidth + std::clamp(spare, 0.0, kInlineDetailWidth);
         return std::min(wanted, (findRoom() - kMinRingWidth) / 2);
     }
 

@@ -34,6 +34,9 @@ QFont makeMapFont(int pixels, QFont::Weight weight) {
 QFont mapNameFont() {
     return makeMapFont(13, QFont::DemiBold);
 }
+QFont mapPlainNameFont() {
+    return makeMapFont(13, QFont::Normal);
+}
 QFont mapDetailFont() {
     return makeMapFont(12, QFont::Normal);
 }
@@ -420,19 +423,48 @@ private:
         return {describeNode(index, width), node.losesPings ? m_colors.error : m_colors.text2};
     }
 
+    /// Returns true for the nodes whose names must catch the eye.
+    bool isAlarming(const MapNode& node) const {
+        return node.isUnhealthy() && node.state != MemberState::Unknown && !m_map.isStale;
+    }
+
+    /// Only an alarming name is bold. It is painted on a tag, which is solid for a dead node.
+    void paintName(const QRectF& rect, const MapNode& node, const QFont& plainFont,
+                   Qt::Alignment alignment) {
+        constexpr double kPadding = 3;
+        constexpr double kCornerRadius = 4;
+        if (!isAlarming(node)) {
+            paintText(rect, node.label(), plainFont,
+                      node.hasEnded() ? m_colors.text2 : m_colors.text, alignment);
+            return;
+        }
+        const StateColors colors = node.state == MemberState::Alive
+                                       ? severityColors(node.findingSeverity)
+                                       : stateColors(node.state);
+        const bool fitsInBold = measureMapText(node.label(), m_nameFont) <= rect.width();
+        const QFont& font = fitsInBold ? m_nameFont : plainFont;
+        const double width = std::min(measureMapText(node.label(), font), rect.width());
+        const double left = alignment == Qt::AlignLeft ? rect.left() : rect.right() - width;
+        const QRectF tag = makeRectAround({left + width / 2, rect.center().y()},
+                                          {width + 2 * kPadding, kMapLineHeight});
+        const bool isSolid = node.state == MemberState::Dead;
+        paintBox(tag, kCornerRadius, isSolid ? colors.text : colors.tint);
+        paintText(rect, node.label(), font, isSolid ? m_colors.surface : colors.text, alignment);
+    }
+
     /// In a label of one line, the detail follows the name if both fit.
     void paintLabel(const PlacedNode& placed, const MapNode& node) {
-        constexpr double kSpacing = 5;
+        constexpr double kSpacing = 7;
         QRectF nameRect = findLine(placed.label, 0);
         QRectF detailRect = findLine(placed.label, 1);
         if (placed.label.height() < 2 * kMapLineHeight) {
-            const double taken = measureMapText(node.label(), m_nameFont) + kSpacing;
+            const QFont& font = isAlarming(node) ? m_nameFont : m_plainNameFont;
+            const double taken = measureMapText(node.label(), font) + kSpacing;
             nameRect = placed.label;
             detailRect = placed.alignment == Qt::AlignLeft ? nameRect.adjusted(taken, 0, 0, 0)
                                                            : nameRect.adjusted(0, 0, -taken, 0);
         }
-        paintText(nameRect, node.label(), m_nameFont,
-                  node.hasEnded() ? m_colors.text2 : m_colors.text, placed.alignment);
+        paintName(nameRect, node, m_plainNameFont, placed.alignment);
         const Detail detail = chooseDetail(placed.node, detailRect.width());
         if (measureMapText(detail.text, m_detailFont) <= detailRect.width()) {
             paintText(detailRect, detail.text, m_detailFont, detail.color, placed.alignment);
@@ -567,7 +599,7 @@ private:
         if (placed.node == m_map.localNode) {
             paintLabel(placed, node);
         } else {
-            paintText(placed.label, node.label(), m_detailFont, m_colors.text, Qt::AlignLeft);
+            paintName(placed.label, node, m_detailFont, Qt::AlignLeft);
         }
     }
 
@@ -654,6 +686,7 @@ private:
     const MapLayout& m_layout;
     const Theme& m_colors = theme();
     const QFont m_nameFont = mapNameFont();
+    const QFont m_plainNameFont = mapPlainNameFont();
     const QFont m_detailFont = mapDetailFont();
     const QColor m_messageColor = packetColor(capture::PacketKind::User);
     /// The delivery of the selected message.

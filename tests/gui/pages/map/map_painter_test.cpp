@@ -110,16 +110,46 @@ class MapPainterTest : public QObject {
     }
 
 private Q_SLOTS:
-    void omitsWhatLongNamesShare() {
-        const auto shorten = [](const QString& names) {
-            return shortenNodeNames(names.split(' ')).join(' ');
-        };
-        QCOMPARE(shorten("production-payments-worker-1 production-payments-worker-12"),
-                 "…worker-1 …worker-12");
-        for (const char* names : {"eu-web-1 eu-web-2", "server.datacenter1 server.datacenter2",
-                                  "the-only-node-of-the-cluster"}) {
-            QCOMPARE(shorten(names), names);
+    void elidesNamesBeforeOmittingThem() {
+        for (const char* variant : {"zones", "long", "partition", "flat"}) {
+            const QSize halfPane(kPane.width() / 2, kPane.height());
+            const MapScene scene = makeScene(31, variant, halfPane);
+            QCOMPARE(scene.layout.nodes.size(), 31);
+            for (const PlacedNode& placed : scene.layout.nodes) {
+                QVERIFY2(!placed.label.isEmpty(), variant);
+            }
+            checkLabels(scene, halfPane);
         }
+    }
+
+    void aDeadNodeIsTheMostProminent() {
+        for (const QSize size : {kPane, kMaximized}) {
+            MapScene scene = makeScene(30, "zones", size);
+            addFaults(scene, size);
+            const QImage image = swimscope::gui::test::renderImage(
+                size, theme().surface, [&scene](QPainter& painter) { paintMap(painter, scene); });
+            // Sums the contrast to the background.
+            const auto measureInk = [&](int node) {
+                const QRect label = scene.layout.find(node)->label.toRect() & image.rect();
+                int ink = 0;
+                for (int y = label.top(); y <= label.bottom(); ++y) {
+                    for (int x = label.left(); x <= label.right(); ++x) {
+                        ink += std::abs(qGray(image.pixel(x, y)) - qGray(theme().surface.rgb()));
+                    }
+                }
+                return ink;
+            };
+            const int dead = 3;
+            for (int node = dead + 1; node < 30; ++node) {
+                QCOMPARE_GT(measureInk(dead), 2 * measureInk(node));
+            }
+        }
+    }
+
+    void aCrowdedRingIsNotThin() {
+        const QSize besideTable(790, 620);
+        const QRectF orbit = makeScene(31, "zones", besideTable).layout.orbit;
+        QCOMPARE_GT(orbit.width(), orbit.height() * 2 / 3);
     }
 
     void hasNoOverlappingLabels_data() {
