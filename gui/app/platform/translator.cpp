@@ -16,6 +16,10 @@ QString resolveLanguage(const QString& language) {
                                                             : QStringLiteral("en");
 }
 
+bool loadCatalog(QTranslator& translator, const QString& code) {
+    return translator.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code));
+}
+
 }  // namespace
 
 QString BareNameTranslator::translate(const char* context, const char* sourceText,
@@ -31,6 +35,15 @@ bool Translator::isCurrent(const QString& language) const {
     return resolveLanguage(language) == resolveLanguage(m_language);
 }
 
+QString Translator::translateInto(const QString& language, const char* context, const char* text) {
+    BareNameTranslator catalog;
+    QString translated;
+    if (loadCatalog(catalog, resolveLanguage(language))) {
+        translated = catalog.translate(context, text, /*disambiguation=*/nullptr, /*n=*/-1);
+    }
+    return translated.isEmpty() ? QString::fromUtf8(text) : translated;
+}
+
 void Translator::setLanguage(const QString& language) {
     m_language = language.isEmpty() ? QStringLiteral("system") : language;
     const QString code = resolveLanguage(m_language);
@@ -39,7 +52,7 @@ void Translator::setLanguage(const QString& language) {
     const QLocale locale(code == QLatin1String("en") ? QStringLiteral("en_US") : code);
     QLocale::setDefault(m_language == QLatin1String("system") ? QLocale::system() : locale);
     // English also has a catalog, which provides the plural forms.
-    if (m_appTranslator.load(QStringLiteral(":/i18n/swimscope_%1.qm").arg(code))) {
+    if (loadCatalog(m_appTranslator, code)) {
         QCoreApplication::installTranslator(&m_appTranslator);
     }
     // Qt's own catalog translates standard buttons and text field menus. If it is missing, they

@@ -29,6 +29,8 @@ public:
     QString language() const { return m_language; }
     /// Returns true if `language` selects the translations that are installed.
     bool isCurrent(const QString& language) const;
+    /// Translates one text into `language`, which need not be the installed one.
+    static QString translateInto(const QString& language, const char* context, const char* text);
 
 private:
     QString m_language;

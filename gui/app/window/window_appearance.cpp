@@ -90,14 +90,20 @@ void WindowAppearance::chooseLanguage(const QString& code) {
     if (m_translator.isCurrent(code)) {
         return;
     }
+    // The user may be able to read only one of the two languages.
+    const auto inBoth = [&code](const char* text, const char* separator) -> QString {
+        return Translator::translateInto(code, staticMetaObject.className(), text) +
+               QLatin1String(separator) + tr(text);
+    };
     const Confirmation restart{
-        .title = tr("Restart Swimscope?"),
-        .message = tr("The language changes at the next start."),
-        .detail =
-            tr("Restarting now closes all windows, with their clusters, recordings and labs."),
-        .confirmLabel = tr("Restart now"),
+        .title = inBoth(QT_TR_NOOP("Restart Swimscope?"), " / "),
+        .message = inBoth(QT_TR_NOOP("The language changes at the next start."), "\n"),
+        .detail = inBoth(QT_TR_NOOP("Restarting now closes all windows, with their clusters, "
+                                    "recordings and labs."),
+                         "\n"),
+        .confirmLabel = inBoth(QT_TR_NOOP("Restart now"), " / "),
         .requiredInput = {},
-        .cancelLabel = tr("Later")};
+        .cancelLabel = inBoth(QT_TR_NOOP("Later"), " / ")};
     if (ConfirmDialog::confirm(restart, &m_window)) {
         Q_EMIT restartRequested();
     }

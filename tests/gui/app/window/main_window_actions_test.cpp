@@ -298,7 +298,9 @@ private Q_SLOTS:
             QTimer::singleShot(0, this, [answer] {
                 auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
                 QVERIFY(dialog != nullptr);
+                const QString cancel = dialog->findChild<QAbstractButton*>("confirmCancel")->text();
                 dialog->done(answer);
+                QCOMPARE(cancel, "稍后 / Later");
             });
             m_fixture->action(action).trigger();
         };
