@@ -105,12 +105,16 @@ QWidget* ComparePage::makeMatrixPage() {
                             "secondary");
     m_empty->setAlignment(Qt::AlignCenter);
     makeColumnLayout(m_matrix->viewport(), {m_empty}, {.margins = {80, 0, 80, 0}});
+    m_agreement = makeParagraph(page, QStringLiteral("compareAgreement"), FontRole::Body);
+    m_agreement->setText(tr("The member lists agree on the metadata of every node."));
+    m_agreement->setAlignment(Qt::AlignCenter);
+    m_agreement->hide();
     QFrame* footer = makePanel(page, QStringLiteral("compareFooter"), "foot");
     m_legend = new MatrixLegend(comparison(), footer);
     m_coverage =
         makeParagraph(footer, QStringLiteral("compareCoverage"), FontRole::Small, "secondary");
     makeColumnLayout(footer, {m_legend, m_coverage}, {.margins = {16, 8, 16, 6}, .spacing = 4});
-    makeColumnLayout(page, {{m_matrix, 1}, footer});
+    makeColumnLayout(page, {{m_matrix, 1}, {m_agreement, 1}, footer});
     return page;
 }
 
@@ -212,7 +216,7 @@ TablePage::RowContext ComparePage::rowContext() const {
 
 void ComparePage::tick(base::WallTime now) {
     m_now = now;
-    if (m_matrix->isVisible()) {
+    if (m_matrix->parentWidget()->isVisible()) {
         m_coverage->setText(comparison().describeCoverage(now));
     }
 }
@@ -270,6 +274,7 @@ void ComparePage::refresh() {
     updateControls();
     if (m_view != View::ApplicationState) {
         m_matrix->rebuild();
+        updateAgreement();
         updateDetails();
         tick(m_now);
     }
@@ -291,6 +296,21 @@ void ComparePage::updateControls() {
                                                         : m_unavailableReason);
     setTextOrHide(*m_empty, describeEmptyMatrix());
     m_legend->parentWidget()->setVisible(m_matrix->columns() > 0);
+}
+
+void ComparePage::updateAgreement() {
+    // A single member list has nothing to agree with.
+    const bool isCompared = m_view == View::Metadata && m_matrix->columns() > 1;
+    const bool agrees = isCompared && !m_metaComparison.hasDifferences();
+    if (agrees) {
+        clearSelection();
+    }
+    if (agrees && m_matrix->hasFocus()) {
+        m_viewButtons[static_cast<int>(m_view)]->setFocus();
+    }
+    m_matrix->setVisible(!agrees);
+    m_legend->setVisible(!agrees);
+    m_agreement->setVisible(agrees);
 }
 
 void ComparePage::updateDetails() {

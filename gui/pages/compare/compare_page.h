@@ -78,6 +78,8 @@ private:
     QString describeEmptyMatrix() const;
     void refresh();
     void updateControls();
+    /// Replaces a matrix of equal metadata with a sentence.
+    void updateAgreement();
     void updateDetails();
     void clearSelection();
     void selectNextFailure();
@@ -99,6 +101,7 @@ private:
     QStackedWidget* m_stack;
     MatrixView* m_matrix;
     QLabel* m_empty;
+    QLabel* m_agreement;
     MatrixLegend* m_legend;
     QLabel* m_coverage;
     StatePage* m_state;

@@ -197,6 +197,18 @@ bool MetaComparison::isCurrent(int row, const poller::ViewRow& entry) const {
                                      model().snapshot().memberStatus(row).identity()->meta());
 }
 
+bool MetaComparison::hasDifferences() const {
+    for (int row = 0; row < model().rowCount(); ++row) {
+        for (int column = 0; column < model().columnCount(); ++column) {
+            const poller::ViewRow* entry = model().snapshot().entry(row, column);
+            if (entry != nullptr && !isCurrent(row, *entry)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 MatrixTile MetaComparison::entryTile(int row, const poller::ViewRow& entry) const {
     if (isCurrent(row, entry)) {
         return makeMetadataTile(/*isEqual=*/true);

@@ -53,6 +53,7 @@ class MetaComparison final : public ViewComparison {
 public:
     using ViewComparison::ViewComparison;
     CellDescription describe(int row, int column) const override;
+    bool hasDifferences() const;
 
 private:
     MatrixTile entryTile(int row, const poller::ViewRow& entry) const override;

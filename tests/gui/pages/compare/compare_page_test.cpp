@@ -161,6 +161,16 @@ private Q_SLOTS:
         QCOMPARE(cleared.size(), 1);
     }
 
+    void statesEqualMetadataInOneSentence() {
+        const QWidget& sentence = *m_page->findChild<QWidget*>("compareAgreement");
+        pollHealthyCluster("payment-service-%1", 30);
+        m_page->setView(View::Metadata);
+        QVERIFY(sentence.isVisible() && !m_page->matrix().isVisible());
+        QVERIFY(text("compareCoverage").startsWith("Member lists from 30 of 30 nodes"));
+        m_page->setView(View::States);
+        QVERIFY(!sentence.isVisible() && m_page->matrix().isVisible());
+    }
+
     void showsTheValueOfOutdatedMetadata() {
         const auto alive = wire::NodeState::Alive;
         poll({MemberViewBuilder("a")
@@ -171,6 +181,7 @@ private Q_SLOTS:
                   .add("b")});
         m_page->selectCell("a", "b");
         m_page->setView(View::Metadata);
+        QVERIFY(m_page->matrix().isVisible());
         QCOMPARE(matrixText().count("version=1.4.2"), 1);
         QCOMPARE(text("cellValue0"), "1.4.2 instead of 1.5.0");
     }
