@@ -46,7 +46,6 @@ LiveCaptureController::LiveCaptureController(SessionBridge& bridge, WindowMenus&
     window.statusBar()->addPermanentWidget(m_state);
     window.statusBar()->addPermanentWidget(m_stop);
     widgets.pages->messages().setCaptureAction(*m_action);
-    widgets.pages->overview().setCaptureAction(*m_action);
     joinPrompt.setCaptureAction(*m_action);
     addSaveAction(menus, widgets);
 

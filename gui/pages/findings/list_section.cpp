@@ -27,7 +27,7 @@ ListSection::ListSection(QWidget* parent, const QString& name, const QString& he
 }
 
 void ListSection::setHeading(const QString& heading) {
-    m_heading->setText(heading);
+    setTextOrHide(*m_heading, heading);
 }
 
 void ListSection::setItems(const QList<Item>& items) {

@@ -14,7 +14,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
-#include "gui/pages/capture_offer.h"
+#include "gui/pages/connect/expander_button.h"
 #include "gui/pages/findings/list_section.h"
 #include "gui/pages/findings/traffic_table.h"
 #include "gui/widgets/style/severity_glyph.h"
@@ -26,8 +26,13 @@ namespace {
 
 constexpr int kMaxOverviewIncidents = 5;
 
-/// Aligns a control with the text of a check, in pixels.
-constexpr int kCheckIndent = 22;
+/// Returns true if the check states what gossip does not show of the product, which is the same in
+/// a healthy cluster.
+bool isLimitOfProduct(const diagnosis::Check& check) {
+    using State = diagnosis::Check::State;
+    const bool isIncomplete = check.state == State::NotChecked || check.state == State::Partial;
+    return check.kind == diagnosis::Check::Kind::Product && isIncomplete;
+}
 
 ListSection::Item makeCheckItem(diagnosis::Check::State state, const QString& aspect,
                                 const QString& coverage) {
@@ -84,9 +89,10 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     m_pools = new ListSection(body, QStringLiteral("overviewPools"), tr("Gossip pools"));
     m_checks = new ListSection(body, QStringLiteral("overviewChecks"), tr("Checks"));
     m_traffic = makeTrafficSection(body);
-    m_capture = new CaptureOffer(body, QStringLiteral("overviewCapture"), QBoxLayout::TopToBottom);
-    QLayout* broadcasts =
-        makeColumnLayout(nullptr, {m_capture}, {.margins = {kCheckIndent, 0, 0, 0}, .spacing = 4});
+    m_showLimits =
+        makeExpanderButton(body, QStringLiteral("overviewShowLimits"), tr("Limits of the checks"));
+    connect(m_showLimits, &QPushButton::toggled, this, &OverviewView::refresh);
+    m_limits = new ListSection(body, QStringLiteral("overviewLimits"), {});
     QLayout* address =
         makeRowLayout(nullptr, {{m_address, 1}, {m_copy, 0, Qt::AlignBottom}}, {.spacing = 8});
     makeColumnLayout(body,
@@ -100,7 +106,9 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
                       m_pools,
                       m_traffic,
                       m_checks,
-                      broadcasts,
+                      Spacing{4},
+                      {m_showLimits, 0, Qt::AlignLeft},
+                      m_limits,
                       Stretch{}},
                      {.margins = {kMargin, kMargin, kMargin, kMargin}, .spacing = 4});
     QScrollArea* scroll = makeScrollArea(this, QStringLiteral("overviewScroll"), body);
@@ -111,11 +119,6 @@ OverviewView::OverviewView(const FindingsModel& findings, const SessionStatus& s
     connect(&findings, &FindingsModel::rowsUpdated, this, &OverviewView::refresh);
     connect(&session, &SessionStatus::changed, this, &OverviewView::refresh);
     onWidgetEvents(*this, {QEvent::Show}, [this] { refresh(); });
-}
-
-void OverviewView::setCaptureAction(QAction& action) {
-    m_capture->setAction(action);
-    connect(&action, &QAction::changed, this, &OverviewView::refresh);
 }
 
 QWidget* OverviewView::addIncidentRow(QWidget* body) {
@@ -291,19 +294,23 @@ void OverviewView::showChecks() {
             checks << item;
         }
     };
-    const diagnosis::Check* untestedBroadcasts = nullptr;
+    QList<ListSection::Item> limits;
+    const bool showsBroadcasts = m_session.isDemo() || hasTraffic();
     QString pools;
     if (const diagnosis::ClusterStatusRef& status = m_findings.status()) {
         for (const diagnosis::Check& check : status->checks) {
-            if (check.name != "broadcasts") {
-                ListSection::Item item = makeCheckItem(check);
-                const bool canTest = m_udpTest != nullptr && m_udpTest->isEnabled();
-                if (canTest && check.kind == diagnosis::Check::Kind::Udp) {
-                    item.action = m_udpTest;
-                }
+            if (check.name == "broadcasts" && showsBroadcasts) {
+                continue;
+            }
+            ListSection::Item item = makeCheckItem(check);
+            const bool canTest = m_udpTest != nullptr && m_udpTest->isEnabled();
+            if (canTest && check.kind == diagnosis::Check::Kind::Udp) {
+                item.action = m_udpTest;
+            }
+            if (isLimitOfProduct(check)) {
+                limits << item;
+            } else {
                 add(item);
-            } else if (!m_session.isDemo()) {
-                untestedBroadcasts = &check;
             }
         }
         // The status bar already describes a single pool without servers.
@@ -312,17 +319,10 @@ void OverviewView::showChecks() {
             pools = describePools(status->pools);
         }
     }
-    if (untestedBroadcasts != nullptr && !hasTraffic()) {
-        ListSection::Item item = makeCheckItem(*untestedBroadcasts);
-        if (m_capture->canStart()) {
-            // The offer replaces the advice.
-            item.detail.clear();
-        }
-        add(item);
-    }
-    m_capture->setRelevant(untestedBroadcasts != nullptr || hasTraffic());
     m_pools->setLines(pools.split(QLatin1Char('\n')));
     m_checks->setItems(checks);
+    m_showLimits->setVisible(!limits.isEmpty());
+    m_limits->setItems(m_showLimits->isChecked() ? limits : QList<ListSection::Item>());
 }
 
 }  // namespace swimscope::gui

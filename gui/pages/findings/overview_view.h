@@ -10,7 +10,6 @@ class QPushButton;
 
 namespace swimscope::gui {
 
-class CaptureOffer;
 class FindingsModel;
 class GlyphLabel;
 class ListSection;
@@ -28,8 +27,6 @@ public:
     /// The models must outlive the view.
     OverviewView(const FindingsModel& findings, const SessionStatus& session,
                  QWidget* parent = nullptr);
-    /// Sets the action that is offered below the check of the broadcasts.
-    void setCaptureAction(QAction& action);
     /// Sets the action that is offered below the summary of a capture while it is enabled.
     void setSaveCaptureAction(QAction& action);
     /// Sets the action that is offered below the check of UDP while it is enabled.
@@ -81,10 +78,11 @@ private:
     QPushButton* m_copy;
     ListSection* m_pools;
     ListSection* m_checks;
+    QPushButton* m_showLimits;
+    ListSection* m_limits;
     QWidget* m_traffic;
     TrafficTable* m_trafficTable;
     QPushButton* m_saveCapture;
-    CaptureOffer* m_capture;
     QAction* m_udpTest = nullptr;
     QAction* m_saveAction = nullptr;
 };

@@ -137,7 +137,7 @@ private Q_SLOTS:
         const auto& table = m_fixture->find<QTableWidget>("trafficTable");
         QCOMPARE(table.item(0, 1)->text(), "0");
         QCOMPARE(table.item(2, 1)->text(), "unknown");
-        QVERIFY(!isShown("overviewCapture") && !isShown("consoleCapture"));
+        QVERIFY(!isShown("consoleCapture"));
         QVERIFY(!isShown("liveCaptureState"));
     }
 

@@ -62,6 +62,15 @@ class LiveCaptureControllerTest : public QObject {
     QString shownText(const char* name) const {
         return isShown(name) ? m_fixture->find<QLabel>(name).text() : QString();
     }
+    QString offeredScope() const {
+        return m_fixture->find<QWidget>("consoleCaptureButton").toolTip();
+    }
+    int countOffers() const {
+        return static_cast<int>(std::ranges::count_if(
+            m_fixture->window->findChildren<QAbstractButton*>(), [](const QAbstractButton* button) {
+                return button->isVisible() && button->text() == "Capture messages";
+            }));
+    }
     void press(const char* name) {
         QVERIFY2(isShown(name), name);
         m_fixture->find<QAbstractButton>(name).click();
@@ -91,15 +100,15 @@ private Q_SLOTS:
 
     void startsWithOneClickIfAllNodesRunHere() {
         start({"127.0.0.1:7946", "127.0.0.2:7946"});
-        QVERIFY(shownText("overviewCaptureScope").contains("all nodes"));
-        QVERIFY(isShown("overviewCaptureButton") && !isShown("overviewChecks0Detail"));
+        QVERIFY(offeredScope().contains("all nodes"));
+        QCOMPARE(countOffers(), 1);
         QVERIFY(listRequests().isEmpty());
         press("consoleCaptureButton");
         QCOMPARE(listRequests(), QList{true});
 
         report(events::CaptureState{.kind = Kind::Starting, .canStop = true});
         QCOMPARE(shownText("liveCaptureState"), "Starting the capture…");
-        QVERIFY(!isShown("consoleCaptureButton") && !isShown("overviewCaptureButton"));
+        QCOMPARE(countOffers(), 0);
         report(events::CaptureState{
             .kind = Kind::Running, .canStop = true, .droppedCount = 7, .uncoveredNodes = {"n9"}});
         QCOMPARE(shownText("liveCaptureState"), "Capturing, 7 dropped");
@@ -115,9 +124,12 @@ private Q_SLOTS:
         report(events::CaptureState{.error = base::verbatim("tcpdump has ended")});
         QCOMPARE(m_fixture->bannerMessage("liveCaptureBanner").text, "tcpdump has ended");
         QVERIFY(!isShown("liveCaptureStop") && isShown("consoleCaptureButton"));
-        m_events.addMessage({.id = 1, .time = kStart});
+        m_events.addMessage({.id = 1, .time = kStart, .delivery = events::Delivery::BestEffort});
         flush();
-        QVERIFY(!isShown("consoleCaptureButton"));
+        QCOMPARE(countOffers(), 0);
+        auto& console = m_fixture->find<QTableView>("messageTable");
+        console.selectRow(console.model()->rowCount() - 1);
+        QCOMPARE(countOffers(), 1);
         QVERIFY(m_fixture->action("actionCapture").isEnabled());
     }
 
@@ -142,8 +154,9 @@ private Q_SLOTS:
         settings.approveCommand();
         start({"127.0.0.1:7946"}, settings);
         QVERIFY(!m_fixture->action("actionCapture").isEnabled());
-        QVERIFY(!isShown("consoleCaptureButton") && !isShown("overviewCaptureButton"));
-        QCOMPARE(shownText("overviewChecks0Detail"), "advice");
+        QCOMPARE(countOffers(), 0);
+        press("overviewShowLimits");
+        QCOMPARE(shownText("overviewLimits0Detail"), "advice");
     }
 
     void theDemoHasNeitherTheActionNorTheCheck() {
@@ -153,10 +166,7 @@ private Q_SLOTS:
         QVERIFY(m_fixture->joinDemo() > 0);
         QVERIFY(!m_fixture->action("actionCapture").isEnabled() && !isShown("liveCaptureState"));
         QVERIFY(isShown("overviewChecks"));
-        for (const QLabel* label : m_fixture->window->findChildren<QLabel*>()) {
-            const bool isCheck = label->objectName().startsWith("overviewChecks");
-            QVERIFY(!isCheck || !label->text().contains("roadcast"));
-        }
+        QVERIFY(!isShown("overviewShowLimits"));
     }
 
     void replacesTheJoinOfAnUnknownProgram() {
@@ -184,7 +194,7 @@ private Q_SLOTS:
         std::vector<const char*> texts;
         std::ranges::transform(addresses, std::back_inserter(texts), &std::string::c_str);
         start(texts);
-        QVERIFY(shownText("overviewCaptureScope").contains("at most 512 nodes"));
+        QVERIFY(offeredScope().contains("at most 512 nodes"));
         report(
             events::CaptureState{.kind = Kind::Running, .canStop = true, .uncoveredNodes = {"n9"}});
         QVERIFY(m_fixture->bannerMessage("liveCaptureBanner").text.contains("at most 512 nodes"));

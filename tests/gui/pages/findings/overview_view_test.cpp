@@ -97,6 +97,22 @@ private Q_SLOTS:
         QCOMPARE(visibleText("overviewAdvice0"), "");
     }
 
+    void foldsTheLimitsOfAProduct() {
+        using diagnosis::Check;
+        auto status =
+            std::make_shared<diagnosis::ClusterStatus>(*StatusBuilder().healthy().build());
+        status->checks = {
+            {Check::Kind::Product, Check::State::Partial, base::verbatim("Serf statuses")},
+            {Check::Kind::Product, Check::State::NotChecked, base::verbatim("Event handlers")},
+            {Check::Kind::Product, Check::State::Failed, base::verbatim("Rings")}};
+        apply(status);
+        QCOMPARE(visibleText("overviewChecks0"), "Rings");
+        QCOMPARE(visibleText("overviewLimits0"), "");
+        find<QPushButton>("overviewShowLimits").click();
+        QCOMPARE(visibleText("overviewLimits0"), "Serf statuses");
+        QCOMPARE(visibleText("overviewLimits1"), "Event handlers");
+    }
+
     void showsNoCompleteCheckBesideAFault() {
         for (const auto health : {diagnosis::Health::Healthy, diagnosis::Health::Critical}) {
             auto status = std::make_shared<diagnosis::ClusterStatus>(
