@@ -1,6 +1,7 @@
 #include "gui/models/logs/delivery_list_model.h"
 
 #include <QHash>
+#include <algorithm>
 #include <set>
 
 #include "gui/models/common/engine_text.h"
@@ -11,6 +12,20 @@ namespace swimscope::gui {
 namespace {
 
 using DeliveryRows = QList<DeliveryListModel::Row>;
+
+QString describeDeliveryTime(events::RecipientStatus status) {
+    switch (status) {
+        case events::RecipientStatus::Confirmed:
+            return DeliveryListModel::tr("Confirmed after");
+        case events::RecipientStatus::Sent:
+            return DeliveryListModel::tr("Sent after");
+        case events::RecipientStatus::Failed:
+            return DeliveryListModel::tr("Failed after");
+        case events::RecipientStatus::Unknown:
+            break;
+    }
+    return {};
+}
 
 /// Groups rows by caption, in the order in which the captions first appear.
 class DeliveryGroups {
@@ -26,8 +41,16 @@ public:
 
     DeliveryRows flatten() const {
         DeliveryRows rows;
+        std::optional<events::RecipientStatus> headed;
         for (const QString& caption : m_captions) {
-            rows << m_groups[caption];
+            DeliveryRows group = m_groups[caption];
+            const bool hasTimes = std::ranges::any_of(
+                group, [](const DeliveryListModel::Row& row) { return !row.value.isEmpty(); });
+            if (hasTimes && group.first().status != headed) {
+                headed = group.first().status;
+                group.first().timeHeading = describeDeliveryTime(*headed);
+            }
+            rows << group;
         }
         return rows;
     }
@@ -112,6 +135,8 @@ QVariant DeliveryListModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
             return row.value.isEmpty() ? row.text : QString(row.text + u' ' + row.value);
+        case Qt::AccessibleDescriptionRole:
+            return row.timeHeading;
         case Qt::ToolTipRole:
             return TextFormat::toolTip(row.text);
         default:

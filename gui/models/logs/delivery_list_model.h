@@ -24,6 +24,9 @@ public:
         /// Unset for a sender.
         std::optional<events::RecipientStatus> status{};
 
+        /// In a caption: what the times below it mean, unless an earlier caption still applies.
+        QString timeHeading{};
+
         bool operator==(const Row&) const = default;
     };
 

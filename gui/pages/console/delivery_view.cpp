@@ -45,6 +45,11 @@ int layOutDeliveryCaption(QTextLayout& layout, int width) {
     return qCeil(height) + 1;
 }
 
+/// The heading of the times has its own line, because a caption can fill the width.
+int measureTimeHeading(const DeliveryListModel::Row& caption) {
+    return caption.timeHeading.isEmpty() ? 0 : QFontMetrics(fontForRole(FontRole::Small)).height();
+}
+
 class DeliveryDelegate final : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -59,6 +64,10 @@ public:
             painter->setPen(row.status == events::RecipientStatus::Failed ? theme().error
                                                                           : theme().text2);
             layout.draw(painter, option.rect.topLeft());
+            QRect heading = option.rect;
+            heading.setTop(heading.bottom() + 1 - measureTimeHeading(row));
+            paintRunsRightAligned(*painter, heading,
+                                  {{row.timeHeading, theme().text2, fontForRole(FontRole::Small)}});
         } else {
             paintNode(*painter, option.rect, row);
         }
@@ -193,7 +202,8 @@ void DeliveryView::fitListHeight() {
     for (int row = 0; row < m_model->rowCount(); ++row) {
         if (m_model->at(row).isCaption) {
             QTextLayout caption(m_model->at(row).text);
-            m_list->setRowHeight(row, layOutDeliveryCaption(caption, width()));
+            m_list->setRowHeight(row, layOutDeliveryCaption(caption, width()) +
+                                          measureTimeHeading(m_model->at(row)));
         }
     }
     m_list->setFixedHeight(m_list->verticalHeader()->length() + 2 * m_list->frameWidth());

@@ -120,6 +120,30 @@ private Q_SLOTS:
         QTRY_VERIFY(!payload.verticalScrollBar()->isVisible());
     }
 
+    void labelsTheTimesOfTheRecipients() {
+        m_model->apply(EventBuilder()
+                           .addMessage({.id = 1,
+                                        .time = kStart,
+                                        .direction = swimscope::events::MessageDirection::Outgoing,
+                                        .delivery = Delivery::Broadcast,
+                                        .recipients = {{"a", DeliveryEvidence::PacketSent, 5ms},
+                                                       {"b", DeliveryEvidence::CopyReceived, 9ms},
+                                                       {"c", DeliveryEvidence::Acknowledged, 7ms}},
+                                        .counts = {.confirmed = 2, .sent = 1}})
+                           .take());
+        table().selectRow(0);
+        m_view->inspector().resize(InspectorView::kMinWidth, 600);
+        m_view->inspector().show();
+        QCoreApplication::processEvents();
+        QStringList headings;
+        for (const PaintedText& line : paintedTexts(*deliveryList().viewport())) {
+            if (line.text.endsWith("after")) {
+                headings << line.text;
+            }
+        }
+        QCOMPARE(headings, (QStringList{"Sent after", "Confirmed after"}));
+    }
+
     void followsTheSpreadOfTheSelectedMessage() {
         swimscope::events::MessageRecord spread{
             .id = 1,
