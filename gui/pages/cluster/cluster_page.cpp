@@ -176,7 +176,7 @@ void ClusterPage::resetView() {
 void ClusterPage::setProjectorMode(bool isOn) {
     m_isProjectorMode = isOn;
     if (isOn) {
-        m_messages->composer().closeEditor();
+        m_messages->composer().hideOptions();
     }
     m_nodes->traits().filterBar->setFieldVisible(!isOn);
     updateViews();

@@ -56,12 +56,15 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     m_editor->useFieldNotation();
     makeNoteRow();
     makeOptionsRow();
+    makeExpandButton();
     makeSavedButton();
     makeForm();
     makeSendButtons();
     // The height of a button without text does not follow the font.
-    onWidgetEvents(*m_showOptions, {QEvent::Resize},
-                   [this] { m_showSaved->setFixedHeight(m_showOptions->sizeHint().height()); });
+    onWidgetEvents(*m_showOptions, {QEvent::Resize}, [this] {
+        m_expand->setFixedHeight(m_showOptions->sizeHint().height());
+        m_showSaved->setFixedHeight(m_showOptions->sizeHint().height());
+    });
     onWidgetEvents(m_editor->textEdit(), {QEvent::Resize, QEvent::FontChange},
                    [this] { refreshPlaceholder(); });
     m_lockReason = makeParagraph(this, QStringLiteral("composerLock"), FontRole::Body, "secondary");
@@ -87,14 +90,14 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
 
 void MessageComposer::connectFields() {
     connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
-    connect(m_showOptions, &QPushButton::toggled, this, [this](bool isChecked) {
-        m_editor->setExpanded(isChecked);
-        refreshPlaceholder();
-        refresh();
-        if (isChecked) {
-            Q_EMIT editorOpened();
-        }
-    });
+    for (const QPushButton* button : {m_expand, m_showOptions}) {
+        connect(button, &QPushButton::toggled, this, [this](bool isChecked) {
+            refresh();
+            if (isChecked) {
+                Q_EMIT editorOpened();
+            }
+        });
+    }
     connect(m_recipients, &RecipientField::changed, this, [this] {
         m_isRecipientSuggested = false;
         refresh();
@@ -161,14 +164,26 @@ void MessageComposer::makeForm() {
     // A broadcast has no field that would push the buttons of this row to the right.
     m_addressRow->addStretch();
     m_addressRow->setAlignment(Qt::AlignBottom);
-    m_payloadRow = makeRowLayout(
-        nullptr,
-        {{m_editor, 1}, {m_showOptions, 0, Qt::AlignBottom}, {m_showSaved, 0, Qt::AlignBottom}},
-        {.spacing = 8});
+    m_payloadRow = makeRowLayout(nullptr, {{m_editor, 1}}, {.spacing = 8});
     m_form = makeWidget<QWidget>(this, QStringLiteral("composerForm"));
     m_form->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_fields = makeRowLayout(m_form, {m_addressRow, {m_payloadRow, 1}}, {.spacing = 8});
     onWidgetEvents(*m_form, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
+}
+
+void MessageComposer::makeExpandButton() {
+    m_expand =
+        makeButton(this, QStringLiteral("expandEditorButton"), nullptr, QStringLiteral("expand"));
+    m_expand->setCheckable(true);
+    m_expand->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_expand->setAccessibleName(tr("Expand the editor"));
+    m_expand->setToolTip(tr("Expand the editor. Enter then adds a line, and Ctrl+Enter sends."));
+    connect(m_expand, &QPushButton::toggled, this, [this](bool isChecked) {
+        m_editor->setExpanded(isChecked);
+        refreshPlaceholder();
+    });
+    connect(m_expand, &QPushButton::clicked, &m_editor->textEdit(),
+            qOverload<>(&QWidget::setFocus));
 }
 
 void MessageComposer::makeSavedButton() {
@@ -210,7 +225,7 @@ void MessageComposer::makeSendButtons() {
 
 void MessageComposer::loadSavedMessage(const SavedMessage& saved) {
     m_savedPayload = saved.message.payload;
-    expandForPayload(saved.message.payload);
+    showOptionsForPayload(saved.message.payload);
     const bool isSameCluster = saved.scope.matches(m_findScope());
     m_withheldRecipients = isSameCluster ? QList<RecipientEntry>() : saved.recipients;
     replaceDraft(saved.message, isSameCluster ? saved.recipients : QList<RecipientEntry>());
@@ -226,12 +241,12 @@ void MessageComposer::saveMessage(const OutgoingMessage& message) {
     m_savedMenu->save(saved);
 }
 
-void MessageComposer::closeEditor() {
+void MessageComposer::hideOptions() {
     m_showOptions->setChecked(false);
 }
 
 bool MessageComposer::isExpanded() const {
-    return m_showOptions->isChecked();
+    return m_expand->isChecked();
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
@@ -296,15 +311,14 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
     m_envelopeChoice = m_policy.inferEnvelopeChoice(message);
 }
 
-/// Must precede replaceDraft(), because expanding rewrites the text and clears the undo history.
-void MessageComposer::expandForPayload(const QByteArray& payload) {
+void MessageComposer::showOptionsForPayload(const QByteArray& payload) {
     if (app_protocols::toJsonSource(toBytesView(payload))) {
         m_showOptions->setChecked(true);
     }
 }
 
 void MessageComposer::editMessage(const OutgoingMessage& message) {
-    expandForPayload(message.payload);
+    showOptionsForPayload(message.payload);
     if (isDirectDelivery(message.delivery) && message.nodes.isEmpty()) {
         // An unknown sender must not become all nodes.
         replaceDraft(message, QList<RecipientEntry>());
@@ -316,7 +330,7 @@ void MessageComposer::editMessage(const OutgoingMessage& message) {
 void MessageComposer::clearDraft() {
     m_editor->setPayload({});
     setMessage({});
-    m_showOptions->setChecked(false);
+    hideOptions();
     m_envelopeChoice.reset();
     m_history.clear();
     m_recipients->clear();
@@ -509,7 +523,7 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     m_envelope->setChecked(message.envelope);
     m_envelope->setVisible(!isSerf && m_policy.canUseEnvelope());
     m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
-    if (isExpanded()) {
+    if (m_showOptions->isChecked()) {
         // The row of options already names the format.
         m_showOptions->setText(tr("Options"));
         return;
@@ -600,7 +614,7 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
     } else if (note.kind == Note::Kind::Warning) {
         tone = "warning";
     }
-    const bool showsNote = note.kind != Note::Kind::Description || isExpanded();
+    const bool showsNote = note.kind != Note::Kind::Description || m_showOptions->isChecked();
     m_noteRow->setVisible(showsNote && !m_form->isHidden());
     m_note->setText(note.text);
     setStyleProperty(*m_note, "tone", QLatin1String(tone));
@@ -626,7 +640,9 @@ void MessageComposer::updateWrapping() {
     // Beside a document, the buttons would leave an empty column.
     QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
     QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
-    for (QPushButton* button : {m_showOptions, m_showSaved}) {
+    int buttonWidth = 0;
+    for (QPushButton* button : {m_expand, m_showOptions, m_showSaved}) {
+        buttonWidth += button->sizeHint().width();
         if (buttonRow->indexOf(button) < 0) {
             otherRow->removeWidget(button);
             buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);
@@ -635,7 +651,6 @@ void MessageComposer::updateWrapping() {
     // QComboBox caches the minimum width of its first items.
     m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
     const int addressWidth = m_addressRow->sizeHint().width();
-    const int buttonWidth = m_showOptions->sizeHint().width() + m_showSaved->sizeHint().width();
     const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
     m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
                                                            : QBoxLayout::TopToBottom);

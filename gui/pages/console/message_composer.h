@@ -42,6 +42,8 @@ struct SendLock {
 ///
 /// The form is one row. It grows upward for an error, the options or a long payload, and wraps if
 /// the payload would be too narrow. While nothing can be sent, the reason replaces an empty draft.
+///
+/// Enter sends, unless the editor is expanded. Only the user expands and collapses it.
 class MessageComposer final : public QFrame {
     Q_OBJECT
 
@@ -61,7 +63,7 @@ public:
     void suggestRecipient(const std::optional<NodeName>& node);
     /// Replaces the whole draft. Undo restores the previous one, if it had a payload.
     void setMessage(const OutgoingMessage& message);
-    /// Like setMessage(), for the edit of a listed message. Expands the editor for a structured
+    /// Like setMessage(), for the edit of a listed message. Shows the options for a structured
     /// payload.
     void editMessage(const OutgoingMessage& message);
     /// Asks for a name, and adds `message` to the saved messages.
@@ -70,8 +72,7 @@ public:
     /// recipients.
     void setScopeLookup(std::function<RecipientScope()> lookup) { m_findScope = std::move(lookup); }
     void clearDraft();
-    /// Collapses the editor and hides its options. The draft is kept.
-    void closeEditor();
+    void hideOptions();
     void clearRecipients() { m_recipients->clear(); }
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
@@ -90,6 +91,7 @@ Q_SIGNALS:
     void sendRequested(const OutgoingMessage& message);
     /// Emitted when the result of checkMessage() may have changed.
     void conditionsChanged();
+    /// Emitted when the options are shown or the editor is expanded.
     void editorOpened();
 
 protected:
@@ -99,7 +101,7 @@ protected:
 private:
     /// The line above the form.
     struct Note {
-        /// The first kind that applies is shown. A Description needs the expanded editor.
+        /// The first kind that applies is shown. A Description is shown with the options.
         enum class Kind { Lock, WithheldRecipients, InputError, Warning, Description };
 
         Kind kind;
@@ -110,6 +112,7 @@ private:
     void makeNoteRow();
     void makeOptionsRow();
     void makeForm();
+    void makeExpandButton();
     void makeSavedButton();
     void makeSendButtons();
 
@@ -120,7 +123,7 @@ private:
                       const std::optional<QList<RecipientEntry>>& entries);
     /// Applies all of `message` except its payload.
     void setDestination(const OutgoingMessage& message);
-    void expandForPayload(const QByteArray& payload);
+    void showOptionsForPayload(const QByteArray& payload);
     std::optional<SendLock> findLock(events::Delivery method) const;
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
@@ -161,6 +164,7 @@ private:
     QBoxLayout* m_addressRow;
     QBoxLayout* m_payloadRow;
     QWidget* m_options;
+    QPushButton* m_expand;
     QPushButton* m_showOptions;
     QPushButton* m_showSaved;
     SavedMessageMenu* m_savedMenu;

@@ -34,6 +34,7 @@ namespace {
 
 constexpr int kMinEditorHeight = 28;
 constexpr int kMaxInlineLines = 4;
+constexpr int kMinExpandedLines = 3;
 /// In pixels. They align one line of text with the adjacent buttons.
 constexpr int kInlineTextMargin = 5;
 constexpr int kInlineExtraHeight = 8;
@@ -213,7 +214,7 @@ void PayloadEditor::setExpanded(bool isExpanded) {
 }
 
 bool PayloadEditor::isDocument() const {
-    return m_view == File || (m_isExpanded && m_text->blockCount() > 1);
+    return m_view == File || m_isExpanded;
 }
 
 bool PayloadEditor::isGuess() const {
@@ -376,7 +377,8 @@ void PayloadEditor::fitHeightToText() {
     const int lineHeight =
         std::max(fontMetrics().lineSpacing(), m_text->fontMetrics().lineSpacing());
     const int expandedLines = m_isExpanded ? window()->height() / 3 / lineHeight : 0;
-    const int lines = std::clamp(document.lineCount(), 1, std::max(kMaxInlineLines, expandedLines));
+    const int lines = std::clamp(document.lineCount(), m_isExpanded ? kMinExpandedLines : 1,
+                                 std::max(kMaxInlineLines, expandedLines));
     // QPlainTextEdit scrolls several lines unless they fit with both margins.
     const int extraHeight = lines == 1 ? kInlineExtraHeight : 3 * kInlineTextMargin;
     m_text->setFixedHeight(lines * lineHeight + extraHeight);

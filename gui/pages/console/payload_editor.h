@@ -46,7 +46,7 @@ public:
     void useFieldNotation() { m_usesFieldNotation = true; }
     /// Lets the inline layout grow to a third of the window, and indents a received payload.
     void setExpanded(bool isExpanded);
-    /// Returns true if the editor needs its own row: for a file, or expanded text of several lines.
+    /// Returns true if the editor needs its own row: for a file, or while it is expanded.
     bool isDocument() const;
     QString viewName() const;
     /// Returns true if the shown format or its types were guessed from received bytes. The context

@@ -322,8 +322,21 @@ RecipientField::Recipients RecipientField::recipients() const {
     return result;
 }
 
+QString RecipientField::completeText(const QString& text) const {
+    const Entry typed = parseEntry(text);
+    // The name of a node that has left must not select another node, as db-1 would select db-10.
+    const bool isUnavailable = std::ranges::any_of(m_unavailable, [&text](const NodeName& name) {
+        return name.escaped() == text || name.escaped().startsWith(text + u'.');
+    });
+    if (text.isEmpty() || typed.kind != Entry::Kind::Node || isUnavailable) {
+        return text;
+    }
+    const QStringList suggestions = m_completions->stringList().filter(text, Qt::CaseInsensitive);
+    return suggestions.size() == 1 ? suggestions.first() : text;
+}
+
 void RecipientField::commitText() {
-    const Entry entry = parseEntry(m_text->text().trimmed());
+    const Entry entry = parseEntry(completeText(m_text->text().trimmed()));
     NodeNames nodes;
     if (entry.text.isEmpty() || !resolve(entry, nodes).isEmpty()) {
         return;

@@ -69,6 +69,8 @@ private:
     NodeNames findMatches(const NodeFilter& filter, const NodeNames& names) const;
     /// Returns Recipients::warning for valid entries.
     QString describeInactiveMatches(const QList<Entry>& entered) const;
+    /// Returns the only suggestion for `text` if that is an incomplete name, or else `text`.
+    QString completeText(const QString& text) const;
     void commitText();
     void updateChips();
 

@@ -86,6 +86,7 @@ class MessageComposerTest : public QObject {
         m_composer->setNodes({"db-1", "db-2"});
         m_composer->clearRecipients();
     }
+    void clickExpand() { m_composer->findChild<QPushButton*>("expandEditorButton")->click(); }
     void pressCtrlEnter() { QTest::keyClick(&editor(), Qt::Key_Return, Qt::ControlModifier); }
 
 private Q_SLOTS:
@@ -135,6 +136,51 @@ private Q_SLOTS:
         QCOMPARE(press(Qt::Key_Return), "c");
         QCOMPARE(sent.count(), 2);
         QCOMPARE(press(Qt::Key_Down), "");
+    }
+
+    void onlyExpandingChangesTheSendKey() {
+        const QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
+        const auto enterSends = [&] {
+            const qsizetype before = sent.count();
+            editor().setPlainText("1");
+            QTest::keyClick(&editor(), Qt::Key_Return);
+            return sent.count() > before;
+        };
+        m_composer->findChild<QPushButton*>("payloadOptionsButton")->click();
+        QVERIFY(enterSends());
+        m_composer->findChild<RecipientField*>()->setRecipients({});
+        QVERIFY(enterSends());
+        m_composer->editMessage({{"db-1"}, R"({"k":1})"});
+        QCOMPARE(editor().blockCount(), 1);
+        QVERIFY(enterSends());
+
+        clickExpand();
+        m_composer->hideOptions();
+        QVERIFY(!enterSends());
+        pressCtrlEnter();
+        QCOMPARE(sent.count(), 4);
+        clickExpand();
+        QVERIFY(enterSends());
+    }
+
+    void enterAcceptsTheOnlySuggestion_data() {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("accepted");
+        QTest::newRow("one suggestion") << "WEB" << "web-1";
+        QTest::newRow("two suggestions") << "-1" << "";
+        QTest::newRow("a node that has left") << "db-1" << "";
+    }
+
+    void enterAcceptsTheOnlySuggestion() {
+        QFETCH(QString, typed);
+        QFETCH(QString, accepted);
+        m_composer->setUnavailableNodes({"db-1"});
+        m_composer->setNodes({"db-10", "web-1"});
+        m_composer->clearRecipients();
+        QTest::keyClicks(&recipients(), typed);
+        QTest::keyClick(recipients().completer()->popup(), Qt::Key_Return);
+        QCoreApplication::processEvents();
+        QCOMPARE(recipients().accessibleDescription(), accepted);
     }
 
     void replacesOnlyAnEmptyDraftWithTheLock() {
@@ -271,6 +317,7 @@ private Q_SLOTS:
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         const QByteArray withStr8("\x01\x81\xa1k\xd9\x01z");
         m_composer->editMessage({{"db-1"}, withStr8});
+        clickExpand();
         QCOMPARE(editor().toPlainText(), "{\n  \"k\": \"z\"\n}");
         QVERIFY(text("composerNote").contains("guess"));
         pressCtrlEnter();

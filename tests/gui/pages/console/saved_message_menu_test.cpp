@@ -1,5 +1,6 @@
 #include "gui/pages/console/saved_message_menu.h"
 
+#include <QAbstractButton>
 #include <QComboBox>
 #include <QDialog>
 #include <QDir>
@@ -82,6 +83,7 @@ private Q_SLOTS:
         const QSignalSpy sent(&later, &MessageComposer::sendRequested);
         auto& editor = *later.findChild<QPlainTextEdit*>("payloadText");
         findItem(later, "set/颜色")->trigger();
+        later.findChild<QAbstractButton*>("expandEditorButton")->click();
         QCOMPARE(editor.toPlainText(), "{\n  \"Content\": base64(\"SET color blue\\r\\n\")\n}");
         QTest::keyClick(&editor, Qt::Key_Return, Qt::ControlModifier);
         QVERIFY(sent.isEmpty());
