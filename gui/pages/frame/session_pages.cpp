@@ -61,6 +61,7 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent)
 
     m_overview = new OverviewView(models.findings, models.status, this);
     m_inspector = new Inspector(*m_overview, *splitter);
+    m_inspector->keepAbove(messages().composer());
     m_inspector->addView(nodes().details());
     m_inspector->addView(messages().inspector());
     m_inspector->addView(m_timeline->details());
@@ -195,6 +196,10 @@ void SessionPages::setCurrentTab(Tab tab) {
     }
     m_stack->setCurrentIndex(static_cast<int>(tab));
     updateInspector();
+    // Only the Cluster page lists messages. On another page, one would hide the active incidents.
+    if (tab != Tab::Cluster && m_inspector->isAvailable() && isInspectingMessage()) {
+        m_inspector->reset();
+    }
     setTabOrderFromLayout(*this);
 }
 

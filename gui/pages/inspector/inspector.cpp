@@ -56,6 +56,12 @@ void Inspector::addView(InspectorView& view) {
     });
 }
 
+void Inspector::keepAbove(QWidget& footer) {
+    m_footer = &footer;
+    onWidgetEvents(footer, {QEvent::Resize, QEvent::Show, QEvent::Hide},
+                   [this] { placeOverlay(); });
+}
+
 void Inspector::showView(InspectorView& view) {
     if (m_current == &view) {
         return;
@@ -127,10 +133,7 @@ void Inspector::arrange() {
     setMinimumWidth(scaled(InspectorView::kMinWidth));
     setVisible(isOpen());
     if (isOverlay()) {
-        QRect area = m_splitter.geometry();
-        area.setLeft(area.right() + 1 - scaled(kDefaultInspectorWidth));
-        setMaximumWidth(area.width());
-        setGeometry(area);
+        placeOverlay();
         raise();
     } else {
         setMaximumWidth(m_splitter.width() - scaled(kMinWidthBesideInspector));
@@ -139,6 +142,19 @@ void Inspector::arrange() {
             {m_splitter.width() - m_splitter.handleWidth() - dockedWidth, dockedWidth});
     }
     Q_EMIT layoutChanged();
+}
+
+void Inspector::placeOverlay() {
+    if (parentWidget() == &m_splitter) {
+        return;
+    }
+    QRect area = m_splitter.geometry();
+    area.setLeft(area.right() + 1 - scaled(kDefaultInspectorWidth));
+    if (m_footer && m_footer->isVisibleTo(&m_splitter)) {
+        area.setHeight(area.height() - m_footer->height());
+    }
+    setMaximumWidth(area.width());
+    setGeometry(area);
 }
 
 QVariantMap Inspector::saveLayout() const {

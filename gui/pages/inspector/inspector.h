@@ -24,6 +24,8 @@ public:
     /// Takes ownership of `view`, and follows its signals.
     void addView(InspectorView& view);
     InspectorView& currentView() const { return *m_current; }
+    /// Ends the overlay above `footer`, a widget at the bottom of a page, while that is visible.
+    void keepAbove(QWidget& footer);
     /// Dismisses the current item and closes the overlay.
     void reset();
 
@@ -48,10 +50,13 @@ private:
     void showView(InspectorView& view);
     bool isOverlay() const;
     void arrange();
+    /// Does nothing while the inspector is docked.
+    void placeOverlay();
 
     InspectorView& m_overview;
     QSplitter& m_splitter;
     InspectorView* m_current;
+    QPointer<QWidget> m_footer;
     /// The docked width in pixels at 100% zoom.
     int m_width;
     bool m_isAvailable = true;
