@@ -148,6 +148,19 @@ QString ConsoleModel::describeSubject(const ConsoleRow& row) const {
                      m_domain);
 }
 
+QString ConsoleModel::describeSender(const ConsoleRow& row) const {
+    const events::MessageRecord& message = *row.message();
+    if (message.isOutgoing()) {
+        const bool isFromLocalNode = message.hasCallback && m_localName;
+        return isFromLocalNode ? m_localName->escaped() : QStringLiteral("Swimscope");
+    }
+    if (row.text(ConsoleRow::Node) == TextFormat::placeholder()) {
+        return TextFormat::placeholder();
+    }
+    const std::string origin = message.origin();
+    return labelNode(NodeName(origin), findAddress(m_status.get(), origin), m_domain);
+}
+
 std::optional<OutgoingMessage> ConsoleModel::makeFollowUp(
     const events::MessageRecord& broadcast) const {
     if (broadcast.delivery != events::Delivery::Broadcast || !broadcast.isOutgoing()) {
@@ -298,6 +311,19 @@ std::vector<events::MessageRef> ConsoleModel::listMessages() const {
         messages.push_back(line.content.message());
     }
     return messages;
+}
+
+std::vector<ConsoleRow> ConsoleModel::listLatestMessages(std::size_t count) const {
+    std::vector<ConsoleRow> latest;
+    for (const Line& line : std::views::reverse(m_messages.lines)) {
+        if (latest.size() == count) {
+            break;
+        }
+        if (m_range.contains(line.content.time())) {
+            latest.push_back(line.content);
+        }
+    }
+    return {latest.rbegin(), latest.rend()};
 }
 
 void ConsoleModel::setHistory(const events::JournalHistory& history) {

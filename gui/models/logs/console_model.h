@@ -49,6 +49,8 @@ public:
     QString describeDetail(const ConsoleRow& row) const;
     /// Returns what a row is about: a node, a number of nodes, or the kind of a gossiped message.
     QString describeSubject(const ConsoleRow& row) const;
+    /// Returns the label of the sender of a row that has a message, or a placeholder.
+    QString describeSender(const ConsoleRow& row) const;
     /// Returns a reliable message to the nodes without evidence of a finished broadcast, except
     /// those to which the payload has since been sent over TCP. Returns nullopt if peers relay it.
     std::optional<OutgoingMessage> makeFollowUp(const events::MessageRecord& broadcast) const;
@@ -68,6 +70,8 @@ public:
     /// Includes the hidden rows.
     int totalCount() const;
     std::vector<events::MessageRef> listMessages() const;
+    /// Returns the last `count` messages of the range, oldest first. Ignores the other filters.
+    std::vector<ConsoleRow> listLatestMessages(std::size_t count) const;
     bool hasMessages() const { return !m_messages.lines.empty(); }
     /// Returns the number of rows that newer ones have displaced, without routine entries.
     std::uint64_t discardedCount() const { return m_entries.discarded + m_messages.discarded; }

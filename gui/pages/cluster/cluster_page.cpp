@@ -125,7 +125,7 @@ void ClusterPage::updateViews() {
     m_nodes->setTableVisible(showsTable);
     m_map->setVisible(showsMap);
     m_map->controls()->setVisible(showsMap);
-    m_messages->setRowsVisible(!m_isProjectorMode || !showsMap);
+    m_messages->setCompact(m_isProjectorMode && showsMap);
     if (losesFocus) {
         focusMainView();
     }

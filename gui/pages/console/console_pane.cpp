@@ -15,6 +15,7 @@
 #include "gui/models/logs/payload_text.h"
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/console/console_delegate.h"
+#include "gui/pages/console/latest_messages.h"
 #include "gui/pages/console/message_inspector.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -36,9 +37,11 @@ ConsolePane::ConsolePane(ConsoleModel& model, QWidget* parent) : TablePage(paren
     setProperty("panel", QStringLiteral("surface"));
     makeHeader();
     makeTable();
+    m_latest = new LatestMessages(model, this);
+    m_latest->hide();
     m_composer = new MessageComposer(this);
     m_inspector = new MessageInspector(model, *m_composer, this);
-    makeColumnLayout(this, {m_filter, {m_table->parentWidget(), 1}, m_composer});
+    makeColumnLayout(this, {m_filter, {m_table->parentWidget(), 1}, m_latest, m_composer});
 
     followNewRows();
     connect(&m_model, &ConsoleModel::sentMessageAdded, this, &ConsolePane::selectSentMessage);
@@ -73,10 +76,11 @@ ConsolePane::~ConsolePane() {
     m_table->verticalScrollBar()->disconnect(this);
 }
 
-void ConsolePane::setRowsVisible(bool isVisible) {
-    m_filter->setVisible(isVisible);
-    m_table->parentWidget()->setVisible(isVisible);
-    setSizePolicy(QSizePolicy::Preferred, isVisible ? QSizePolicy::Preferred : QSizePolicy::Fixed);
+void ConsolePane::setCompact(bool isCompact) {
+    m_filter->setVisible(!isCompact);
+    m_table->parentWidget()->setVisible(!isCompact);
+    m_latest->setVisible(isCompact);
+    setSizePolicy(QSizePolicy::Preferred, isCompact ? QSizePolicy::Fixed : QSizePolicy::Preferred);
 }
 
 void ConsolePane::makeHeader() {

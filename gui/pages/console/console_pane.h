@@ -38,8 +38,8 @@ public:
     void setCapabilities(const events::Capabilities& capabilities);
     /// Shows the kinds of rows that are shown by default.
     void resetGroups();
-    /// Shows or hides the list. While it is hidden, the pane is only as high as the composer.
-    void setRowsVisible(bool isVisible);
+    /// Replaces the list and its header with LatestMessages. A compact pane has a fixed height.
+    void setCompact(bool isCompact);
 
     /// Sets the nodes to which a message can be sent.
     void setRecipients(const NodeNames& names, const NodeApplicationMap& applications);
@@ -107,6 +107,7 @@ private:
     QLabel* m_note;
     QTableView* m_table;
     QLabel* m_empty;
+    QWidget* m_latest;
     /// True from a send until its row appears. That row is then selected to show its results.
     bool m_isAwaitingSentRow = false;
     /// The rows after this one count as new.
