@@ -69,7 +69,11 @@ void PageNavigator::addActions(WindowMenus& menus) {
     addTab(Tab::Packets, tr("Packets"));
 
     const auto addPane = [&](ClusterPane pane, const WindowMenus::Label& label) {
-        menus.createAction(label, [this, pane] { showPane(pane); }, noPages);
+        const auto choose = [this, pane] {
+            m_widgets.pages->cluster().choosePane(pane);
+            showPane(pane);
+        };
+        menus.createAction(label, choose, noPages);
     };
     addPane(ClusterPane::Nodes, {"actionShowNodes", tr("Node table"), "Ctrl+T"});
     addPane(ClusterPane::Map, {"actionShowMap", tr("Node map"), "Ctrl+Shift+T"});

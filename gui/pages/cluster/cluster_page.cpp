@@ -2,14 +2,13 @@
 
 #include <QSplitter>
 #include <QTableView>
-#include <QToolButton>
 #include <algorithm>
 
 #include "gui/models/common/wall_clock.h"
-#include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/state_counts.h"
+#include "gui/pages/cluster/view_switch.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/frame/session_pages.h"
@@ -26,17 +25,20 @@ namespace swimscope::gui {
 
 namespace {
 
-/// In pixels at 100% zoom.
-constexpr int kMinWidthForTableAndMap = 1500;
 /// The larger and the smaller share of a splitter. QSplitter uses such large sizes as weights.
 constexpr int kMajorPaneWeight = 5900;
 constexpr int kMinorPaneWeight = 4100;
-/// Number of rows that fit in a lowered Console.
-constexpr int kLoweredConsoleRows = 2;
+/// A lowered Console has this number of rows, or a quarter of the page if that is more.
+constexpr int kLoweredConsoleRows = 4;
 constexpr int kSpareTableRows = 2;
 /// Number of Console rows that take precedence over the spare rows of the table.
 constexpr int kPreferredConsoleRows = 6;
 constexpr QLatin1String kRowsDraggedKey("paneRowsDragged");
+constexpr QLatin1String kNodeViewKey("nodeView");
+
+ViewSwitch::View toSwitchView(ClusterPane pane) {
+    return pane == ClusterPane::Map ? ViewSwitch::View::Map : ViewSwitch::View::Table;
+}
 
 }  // namespace
 
@@ -48,12 +50,12 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
     m_nodes = new NodesPane(models.nodes, m_rows);
     m_messages = new ConsolePane(models.console, m_rows);
     m_map = new ClusterMap(models, *m_nodes, &m_nodes->views());
-    for (QSplitter* splitter : {m_rows, &m_nodes->views()}) {
-        splitter->setSizes({kMajorPaneWeight, kMinorPaneWeight});
-    }
+    m_rows->setSizes({kMajorPaneWeight, kMinorPaneWeight});
+    m_nodes->views().setSizes({kMajorPaneWeight, kMajorPaneWeight});
     makeColumnLayout(this, {m_rows});
 
-    makeViewSwitch();
+    m_viewSwitch = new ViewSwitch(this);
+    connect(m_viewSwitch, &ViewSwitch::changed, this, &ClusterPage::updateViews);
     FilterBar& bar = *m_nodes->traits().filterBar;
     bar.addLeadingWidget(m_viewSwitch);
     bar.addLeadingWidget(new StateCounts(models.nodes, &bar));
@@ -71,8 +73,7 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
     m_messages->composer().setTagLookup(
         [this](const QString& key) { return m_nodeModel.store().hasTag(key); });
     connect(m_messages, &ConsolePane::messageSelected, m_map, &ClusterMap::markRecipients);
-    connect(&Zoom::instance(), &Zoom::changed, this, &ClusterPage::updateViews);
-    onWidgetEvents(*this, {QEvent::Resize}, [this] { updateViews(); });
+    connect(&Zoom::instance(), &Zoom::changed, this, &ClusterPage::balanceHeights);
     connect(&models.nodes, &NodeTableModel::countsChanged, this, [this] {
         if (!m_fittedNodeCount) {
             fitToNodes();
@@ -90,30 +91,15 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
         // Queued, because the splitter may be in the middle of its layout.
         QMetaObject::invokeMethod(this, &ClusterPage::balanceHeights, Qt::QueuedConnection);
     });
-    connect(&models.console, &QAbstractItemModel::rowsInserted, this, &ClusterPage::balanceHeights);
-    connect(&models.console, &QAbstractItemModel::modelReset, this, &ClusterPage::balanceHeights);
     connect(m_rows, &QSplitter::splitterMoved, this, [this] { m_isSplitterDragged = true; });
-    onWidgetEvents(*this, {QEvent::Show}, [this] { balanceHeights(); });
+    onWidgetEvents(*this, {QEvent::Show, QEvent::Resize}, [this] { balanceHeights(); });
     setTraits(m_nodes->traits());
     updateViews();
 }
 
-void ClusterPage::makeViewSwitch() {
-    m_viewSwitch = makeWidget<QWidget>(this, QStringLiteral("nodeViewSwitch"));
-    const QList<QToolButton*> buttons =
-        makeSegmentButtons(m_viewSwitch, m_viewSwitch->objectName(), 2);
-    m_tableButton = buttons[0];
-    m_tableButton->setText(tr("Table"));
-    m_mapButton = buttons[1];
-    m_mapButton->setText(tr("Map"));
-    makeRowLayout(m_viewSwitch, {m_tableButton, m_mapButton});
-    connect(m_mapButton, &QToolButton::toggled, this, &ClusterPage::updateViews);
-}
-
 void ClusterPage::updateViews() {
-    const bool showsBoth = width() >= scaled(kMinWidthForTableAndMap);
-    const bool showsMap = showsBoth || m_mapButton->isChecked();
-    const bool showsTable = showsBoth || !showsMap;
+    const bool showsMap = m_viewSwitch->showsMap();
+    const bool showsTable = m_viewSwitch->showsTable();
     const bool hidesFocusedMap = m_map->hasFocus() && !showsMap;
     const bool hidesFocusedTable = m_nodes->table().hasFocus() && !showsTable;
     const bool losesFocus = hidesFocusedMap || hidesFocusedTable;
@@ -121,7 +107,6 @@ void ClusterPage::updateViews() {
         // Qt would pass the focus on as for the Tab key, which can select a row.
         setFocus();
     }
-    m_viewSwitch->setVisible(!showsBoth);
     m_nodes->setTableVisible(showsTable);
     m_map->setVisible(showsMap);
     m_map->controls()->setVisible(showsMap);
@@ -142,9 +127,6 @@ void ClusterPage::fitToNodes() {
 }
 
 void ClusterPage::balanceHeights() {
-    if (m_messages->table().model()->rowCount() > kLoweredConsoleRows) {
-        m_canLowerConsole = false;
-    }
     if (!isVisible() || m_isSplitterDragged) {
         return;
     }
@@ -153,9 +135,9 @@ void ClusterPage::balanceHeights() {
     const int rowHeight = scaled(kRowHeight);
     const int rowsHeight = m_fittedNodeCount.value_or(0) * rowHeight;
     int nodesHeight = total * kMajorPaneWeight / (kMajorPaneWeight + kMinorPaneWeight);
-    if (m_canLowerConsole && !table.isHidden() && 2 * rowsHeight > height()) {
-        // The splitter gives the Console its minimum height.
-        nodesHeight = total - 1;
+    if (2 * rowsHeight > height()) {
+        const int lowered = std::max(m_messages->heightForRows(kLoweredConsoleRows), total / 4);
+        nodesHeight = std::max(nodesHeight, total - lowered);
     } else if (m_map->isHidden() && rowsHeight > 0) {
         const int rowsTop = table.viewport()->mapTo(m_nodes, QPoint()).y();
         const int needed = rowsTop + rowsHeight + table.frameWidth();
@@ -169,7 +151,6 @@ void ClusterPage::balanceHeights() {
 void ClusterPage::resetView() {
     m_messages->resetGroups();
     m_map->resetGroupTag();
-    m_canLowerConsole = true;
     m_fittedNodeCount.reset();
 }
 
@@ -182,14 +163,31 @@ void ClusterPage::setProjectorMode(bool isOn) {
     updateViews();
 }
 
+bool ClusterPage::isPaneShown(ClusterPane pane) const {
+    if (pane == ClusterPane::Console) {
+        return true;
+    }
+    return pane == ClusterPane::Map ? m_viewSwitch->showsMap() : m_viewSwitch->showsTable();
+}
+
 void ClusterPage::showPane(ClusterPane pane) {
     if (pane == ClusterPane::Console) {
         m_messages->focusMainView();
         return;
     }
-    QToolButton* button = pane == ClusterPane::Map ? m_mapButton : m_tableButton;
-    button->setChecked(true);
-    focusMainView();
+    m_viewSwitch->suggest(toSwitchView(pane));
+    if (pane == ClusterPane::Map && isPaneShown(pane)) {
+        m_map->setFocus();
+    } else {
+        focusMainView();
+    }
+}
+
+void ClusterPage::choosePane(ClusterPane pane) {
+    if (!isPaneShown(pane)) {
+        m_viewSwitch->choose(toSwitchView(pane));
+    }
+    showPane(pane);
 }
 
 TablePage& ClusterPage::currentTable() const {
@@ -200,10 +198,10 @@ TablePage& ClusterPage::currentTable() const {
 }
 
 void ClusterPage::focusMainView() {
-    if (m_mapButton->isChecked()) {
-        m_map->setFocus();
-    } else {
+    if (m_viewSwitch->showsTable()) {
         m_nodes->table().setFocus();
+    } else {
+        m_map->setFocus();
     }
 }
 
@@ -217,6 +215,7 @@ QVariantMap ClusterPage::saveLayout() const {
         state[splitter->objectName()] = splitter->saveState();
     }
     state[kRowsDraggedKey] = m_isSplitterDragged;
+    state[kNodeViewKey] = m_viewSwitch->saveChoice();
     return state;
 }
 
@@ -225,6 +224,7 @@ void ClusterPage::restoreLayout(const QVariantMap& state) {
         splitter->restoreState(state.value(splitter->objectName()).toByteArray());
     }
     m_isSplitterDragged = state.value(kRowsDraggedKey).toBool();
+    m_viewSwitch->restoreChoice(state.value(kNodeViewKey).toString());
 }
 
 }  // namespace swimscope::gui

@@ -7,7 +7,6 @@
 #include "gui/pages/page.h"
 
 class QSplitter;
-class QToolButton;
 
 namespace swimscope::gui {
 
@@ -16,10 +15,11 @@ class ConsolePane;
 class NodesPane;
 class NodeTableModel;
 class TablePage;
+class ViewSwitch;
 
 struct PageModels;
 
-/// The Cluster tab: the node table or the map, above the Console. A wide page shows both.
+/// The Cluster tab: the node table, the map or both, above the Console.
 class ClusterPage final : public Page {
     Q_OBJECT
 
@@ -30,9 +30,11 @@ public:
     ClusterMap& map() const { return *m_map; }
     ConsolePane& messages() const { return *m_messages; }
 
-    /// Makes `pane` visible and gives it the focus.
+    /// Shows `pane` and gives it the focus, unless the user has chosen a view without it.
     void showPane(ClusterPane pane);
-    /// Hides an empty node filter, and gives the height of the Console's rows to a visible map.
+    /// Like showPane(), at the user's request, which replaces an earlier choice.
+    void choosePane(ClusterPane pane);
+    /// Hides an empty node filter. Below a map, the latest messages replace the Console's list.
     void setProjectorMode(bool isOn);
     /// Returns the target of Copy and Export. The map shares the rows of the node table.
     TablePage& currentTable() const;
@@ -47,13 +49,13 @@ public:
     void restoreLayout(const QVariantMap& state);
 
 private:
-    void makeViewSwitch();
+    bool isPaneShown(ClusterPane pane) const;
     void updateViews();
     /// Fits the panes to the current number of nodes.
     void fitToNodes();
     /// Divides the height, unless the user has dragged the splitter. A short table gets its rows
-    /// and two spare ones, which yield to the first six rows of the Console. A long table lowers an
-    /// almost empty Console, but only once, so that a filter does not move the panes.
+    /// and two spare ones, which yield to the first six rows of the Console. A large cluster lowers
+    /// the Console. The content of the Console has no effect, so a new row moves nothing.
     void balanceHeights();
 
     const NodeTableModel& m_nodeModel;
@@ -61,12 +63,8 @@ private:
     NodesPane* m_nodes;
     ClusterMap* m_map;
     ConsolePane* m_messages;
-    QWidget* m_viewSwitch;
-    QToolButton* m_tableButton;
-    QToolButton* m_mapButton;
+    ViewSwitch* m_viewSwitch;
     bool m_isProjectorMode = false;
-    /// False after the Console has filled.
-    bool m_canLowerConsole = true;
     bool m_isSplitterDragged = false;
     /// The number of nodes after connecting or when the editor last opened, so that nothing moves
     /// when a node joins. Unset while connecting. 0 for a new cluster, whose size is still unknown.

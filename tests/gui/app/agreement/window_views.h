@@ -74,7 +74,7 @@ public:
     /// Omits nodes that died or left long ago.
     Values mapStates() const {
         m_app.window->showTab(Tab::Cluster);
-        pages().cluster().showPane(ClusterPane::Map);
+        pages().cluster().choosePane(ClusterPane::Map);
         pages().cluster().map().refresh();
         Values states;
         for (const MapNode& node : pages().cluster().map().scene().map.nodes) {

@@ -253,6 +253,7 @@ private Q_SLOTS:
         m_app->action("exitProjector").trigger();
         m_app->advance();
         QVERIFY(console.isVisible());
+        m_app->action("actionShowNodes").trigger();
         verifyNoTraces();
     }
 

@@ -138,16 +138,6 @@ private Q_SLOTS:
         QCOMPARE(window().size(), QSize(760, 480));
     }
 
-    void showsTheTableAndTheMapInAWideWindow() {
-        window().resize(1280, 720);
-        QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
-        m_fixture->action("actionShowMap").trigger();
-        const QWidget& map = *window().focusWidget();
-        QVERIFY(map.inherits("swimscope::gui::ClusterMap") && !isShown("nodeTable"));
-        window().resize(1920, 1000);
-        QTRY_VERIFY(map.isVisible() && isShown("nodeTable") && !isShown("nodeViewSwitch"));
-    }
-
     void findAndExportFollowTheFocus() {
         QCOMPARE(m_fixture->joinDemo(), kDemoMembers);
         for (const auto& [action, name] :

@@ -6,7 +6,6 @@
 #include <QTableView>
 
 #include "gui/pages/frame/notice_bar.h"
-#include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 
@@ -224,7 +223,7 @@ private Q_SLOTS:
         QTRY_VERIFY(app.find<QWidget>("nodesView").height() > fitted);
     }
 
-    void anEmptyConsoleLeavesTheHeightToManyNodes() {
+    void aLoweredConsoleKeepsItsHeightAsItFills() {
         WindowFixture app;
         app.window->resize(1280, 720);
         app.cluster.reset({.nodes = 30});
@@ -235,14 +234,12 @@ private Q_SLOTS:
         app.advance();
         const auto& console = app.find<QWidget>("messagesView");
         const int pageHeight = app.find<QWidget>("clusterView").height();
-        QTRY_VERIFY(4 * console.height() < pageHeight);
+        QTRY_VERIFY(3 * console.height() < pageHeight);
+        const int height = console.height();
         for (const char* node : {"db-1", "api-1", "web-2"}) {
             app.cluster.kill(node);
         }
-        QVERIFY(app.cluster.advanceUntil([&] { return 3 * console.height() > pageHeight; }));
-        const int height = console.height();
-        app.find<FilterBar>("messageFilterBar").setText("node:none");
-        app.advance();
+        QVERIFY(app.cluster.advanceUntil([&] { return app.bridge->console().rowCount() > 4; }));
         QCOMPARE(console.height(), height);
     }
 };
