@@ -168,6 +168,14 @@ void PictureLabels::addData(const Node& node, Lines& lines) const {
     }
 }
 
+void PictureLabels::addFilter(std::string_view callback, Filter filter, Lines& lines) const {
+    if (filter == Filter::Idle) {
+        lines.push_back({m_translate(phrase("filter: {0}", callback))});
+    } else if (filter == Filter::Rejecting) {
+        lines.push_back({m_translate(phrase("{0} rejected", callback)), swim::State::Dead});
+    }
+}
+
 PictureLabels::Lines PictureLabels::describeNode(HostId host) const {
     const Node& node = m_scene.node(host);
     Lines lines;
@@ -207,12 +215,8 @@ PictureLabels::Lines PictureLabels::describeNode(HostId host) const {
     if (m_display.has(DisplayItem::Messages) && lines.empty()) {
         lines.push_back({m_translate(phrase("nothing received"))});
     }
-    if (node.hasMergeVeto) {
-        lines.push_back({m_translate(phrase("filter: {0}", std::string_view("NotifyMerge")))});
-    }
-    if (node.hasAliveVeto) {
-        lines.push_back({m_translate(phrase("filter: {0}", std::string_view("NotifyAlive")))});
-    }
+    addFilter("NotifyMerge", node.mergeFilter, lines);
+    addFilter("NotifyAlive", node.aliveFilter, lines);
     if (node.unreadPackets > 0) {
         lines.push_back({m_translate(phrase("unread packets: {0}", node.unreadPackets))});
     }

@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/phrase.h"
@@ -79,6 +80,7 @@ private:
     void addEntry(const Entry& entry, Lines& lines) const;
     void addTransmissions(HostId host, HostId subject, Lines& lines) const;
     void addData(const Node& node, Lines& lines) const;
+    void addFilter(std::string_view callback, Filter filter, Lines& lines) const;
     Line describeRecord(const DataRecord& record) const;
     void addLegend(Lines& lines) const;
 

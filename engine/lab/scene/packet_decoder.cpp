@@ -38,7 +38,8 @@ public:
             const auto alive = wire::decodeAlive(body, scratch);
             addUpdate(*alive, swim::State::Alive).meta = base::asText(alive->meta);
         } else if (type == Suspect) {
-            addUpdate(*wire::decodeSuspect(body, scratch), swim::State::Suspect);
+            const auto suspect = wire::decodeSuspect(body, scratch);
+            addUpdate(*suspect, swim::State::Suspect).suspectedBy = m_cluster.find(suspect->from);
         } else if (type == Dead) {
             const auto dead = wire::decodeDead(body, scratch);
             addUpdate(*dead, dead->node == dead->from ? swim::State::Left : swim::State::Dead);

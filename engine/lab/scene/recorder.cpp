@@ -26,6 +26,13 @@ ProcessState findProcessState(const sim::Cluster& cluster, HostId id) {
     return cluster.isDelayed(id) ? ProcessState::Slow : ProcessState::Running;
 }
 
+Filter findFilterState(const swim::Node& node, const std::set<std::string>& rejected) {
+    const auto isUnlisted = [&node](const std::string& name) {
+        return node.table().find(name) == swim::MemberTable::kNone;
+    };
+    return std::ranges::any_of(rejected, isUnlisted) ? Filter::Rejecting : Filter::Idle;
+}
+
 /// Marks the packet that `send` has just caused. On the wire, it equals a gossiped broadcast.
 void markAsDirectMessage(std::vector<Packet>& packets, const sim::SendText& send,
                          base::Instant now) {
@@ -242,8 +249,12 @@ Node Recorder::captureNode(HostId id) const {
         return node;
     }
     node.health = host.node().timerSnapshot().health;
-    node.hasMergeVeto = host.config().options.vetoMerge != nullptr;
-    node.hasAliveVeto = host.config().options.vetoAlive != nullptr;
+    if (host.config().options.vetoMerge) {
+        node.mergeFilter = findFilterState(host.node(), host.application().rejectedByMerge);
+    }
+    if (host.config().options.vetoAlive) {
+        node.aliveFilter = findFilterState(host.node(), host.application().rejectedByAlive);
+    }
     node.unreadPackets = host.countUnreadPackets();
     for (const base::Bytes& key : host.node().security().keyring.keys()) {
         node.keys.push_back(findKeyNumber(key));

@@ -35,6 +35,8 @@ struct Entry {
     std::uint32_t confirmations = 0;
     /// The start of the suspicion timer. Valid if `deadline` is set.
     base::Instant suspectedAt{};
+    /// In a suspect message, the node whose probe has failed.
+    HostId suspectedBy = kNoHost;
 
     bool isSameUpdate(const Entry& other) const {
         return subject == other.subject && state == other.state && incarnation == other.incarnation;
@@ -100,7 +102,8 @@ struct Spread {
     std::string text = {};
     /// The running nodes that have received the update.
     std::map<HostId, Receipt> receipts = {};
-    /// The number of packets in which each node has sent the update.
+    /// The number of packets in which each node has sent the update. The count starts again with
+    /// each confirmation of a suspicion, which replaces the queued message.
     std::map<HostId, std::uint32_t> transmissions = {};
     /// The number of running nodes, without the subject of an update that is not "alive".
     std::size_t nodeCount = 0;
@@ -111,6 +114,10 @@ struct Spread {
 /// The actual state of a process, regardless of the member lists.
 enum class ProcessState : std::uint8_t { NotStarted, Running, Slow, Suspended, Killed, Left };
 
+/// The state of a callback that can reject peers. Rejecting means that it has rejected a node which
+/// the member list still lacks.
+enum class Filter : std::uint8_t { None, Idle, Rejecting };
+
 struct Node {
     std::string name;
     /// The name that the node announces, if that differs from `name`.
@@ -119,9 +126,9 @@ struct Node {
     std::uint32_t health = 0;
     /// The number of UDP packets that wait for a slow or suspended process.
     std::size_t unreadPackets = 0;
-    /// True if the node has the callback NotifyMerge or NotifyAlive, respectively.
-    bool hasMergeVeto = false;
-    bool hasAliveVeto = false;
+    /// The callbacks NotifyMerge and NotifyAlive.
+    Filter mergeFilter = Filter::None;
+    Filter aliveFilter = Filter::None;
     /// The numbers of the node's keys, primary key first. A number is the same on all nodes.
     std::vector<std::uint32_t> keys;
     /// The member list, including the node itself, by host.

@@ -121,13 +121,34 @@ void SpreadTracker::update(std::span<const Packet> packets) {
         m_lastCountedPacket = packet.id;
         for (auto& [origin, spread] : m_spreads) {
             if (!packet.isTcp && carriesUpdate(packet, spread)) {
-                ++spread.transmissions[packet.from];
+                countTransmission(packet, spread);
             }
         }
     }
     for (const HostId host : std::exchange(m_changed, {})) {
         addReceipts(host, packets);
     }
+}
+
+void SpreadTracker::countTransmission(const Packet& packet, Spread& spread) {
+    std::uint32_t& count = spread.transmissions[packet.from];
+    if (spread.entry && spread.entry->state == swim::State::Suspect) {
+        const Entry& update =
+            *std::ranges::find(packet.updates, spread.entry->subject, &Entry::subject);
+        // The buddy system adds a suspect message to a ping without taking it from the queue.
+        const bool isPingOfSubject =
+            packet.kind == Packet::Kind::Ping && packet.to == update.subject;
+        const bool hasBuddySystem = m_cluster.options().protocol == sim::Protocol::Lifeguard;
+        if (hasBuddySystem && isPingOfSubject && update.suspectedBy == packet.from) {
+            return;
+        }
+        HostId& previous = m_sentSuspicions[{packet.from, update.subject}];
+        if (previous != update.suspectedBy) {
+            previous = update.suspectedBy;
+            count = 0;
+        }
+    }
+    ++count;
 }
 
 void SpreadTracker::addReceipts(HostId host, std::span<const Packet> packets) {

@@ -39,12 +39,15 @@ private:
     void handleEntry(const Entry& entry);
     void handleJoin(HostId host, HostId subject, std::uint32_t incarnation);
     bool hasUpdate(HostId host, const Spread& spread) const;
+    void countTransmission(const Packet& packet, Spread& spread);
     void addReceipts(HostId host, std::span<const Packet> packets);
 
     const sim::Cluster& m_cluster;
     std::map<HostId, Spread> m_spreads;
     /// The highest incarnation and state that any node has reported, by subject.
     std::map<HostId, std::pair<std::uint32_t, swim::State>> m_versions;
+    /// Entry::suspectedBy of the latest counted update, by sender and subject.
+    std::map<std::pair<HostId, HostId>, HostId> m_sentSuspicions;
     /// The hosts whose state may have changed since the last update().
     std::set<HostId> m_changed;
     std::uint64_t m_lastCountedPacket = 0;

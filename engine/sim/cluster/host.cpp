@@ -47,6 +47,33 @@ void dispatchInput(io::StateMachine& machine, base::Instant now, ResolvedInput& 
                      input.addresses.empty() ? base::phrase("host not found") : base::Phrase());
 }
 
+/// Makes the vetoes in `options` record their rejections in `application`.
+void recordRejections(swim::Options& options, SimulatedApplication& application) {
+    application.rejectedByMerge.clear();
+    application.rejectedByAlive.clear();
+    if (options.vetoMerge) {
+        options.vetoMerge = [veto = options.vetoMerge,
+                             &application](std::span<const swim::PeerInfo> peers) {
+            auto reason = veto(peers);
+            if (reason) {
+                for (const swim::PeerInfo& peer : peers) {
+                    application.rejectedByMerge.emplace(peer.identity->name());
+                }
+            }
+            return reason;
+        };
+    }
+    if (options.vetoAlive) {
+        options.vetoAlive = [veto = options.vetoAlive, &application](const swim::PeerInfo& peer) {
+            auto reason = veto(peer);
+            if (reason) {
+                application.rejectedByAlive.emplace(peer.identity->name());
+            }
+            return reason;
+        };
+    }
+}
+
 }  // namespace
 
 void dispatchInput(io::StateMachine& machine, base::Instant now, Input& input) {
@@ -143,6 +170,7 @@ void Host::boot(std::uint64_t seed, std::shared_ptr<swim::SharedPools> pools) {
     options.advertise = m_config.advertised.value_or(m_address);
     options.bindPort = m_address.port;
     options.nonceSource = wire::NonceSource::Seeded;
+    recordRejections(options, *m_application);
     m_node = std::make_unique<swim::Node>(std::move(options), m_config.security.toWireSecurity(),
                                           *m_application, seed, std::move(pools));
 }

@@ -3,6 +3,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -28,6 +29,10 @@ public:
     base::Bytes meta;
     std::optional<AgentState> agent;
     std::optional<KeyValueStore> store;
+    /// The nodes in the member lists that NotifyMerge has rejected, and the nodes that NotifyAlive
+    /// has rejected, by name.
+    std::set<std::string> rejectedByMerge;
+    std::set<std::string> rejectedByAlive;
 
     base::Bytes nodeMeta(std::size_t) override { return meta; }
     void broadcasts(std::size_t overhead, std::size_t limit,
