@@ -230,9 +230,9 @@ void LabWorkspace::refresh() {
     } else {
         reportProblems();
     }
-    const bool isNewlyComplete = m_player.isComplete() && !m_wasComplete;
-    m_wasComplete = m_player.isComplete();
-    if (isNewlyComplete && findLessonIndex() >= 0) {
+    const bool isNewlyDone = m_player.isDone() && !m_wasDone;
+    m_wasDone = m_player.isDone();
+    if (isNewlyDone && findLessonIndex() >= 0) {
         Q_EMIT lessonCompleted(findLessonIndex());
     }
 }

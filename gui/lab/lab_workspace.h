@@ -69,7 +69,7 @@ private:
     lab::Player& m_player = m_driver.player();
     /// The state of the player at the last refresh().
     std::optional<Mode> m_shownMode;
-    bool m_wasComplete = false;
+    bool m_wasDone = false;
     bool m_isProjectorMode = false;
     /// The trace hash that the replay of a saved run must have once it has ended.
     std::optional<std::pair<base::Instant, std::uint64_t>> m_expectedHash;

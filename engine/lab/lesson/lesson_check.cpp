@@ -2,24 +2,10 @@
 
 #include <algorithm>
 
-#include "engine/lab/limits.h"
 #include "engine/lab/run/run.h"
 #include "engine/sim/script/fault_text.h"
 
 namespace swimscope::lab {
-
-namespace {
-
-bool isSolvedBySolution(const Lesson& lesson) {
-    const std::vector<Action>& solution = lesson.exercise->solution;
-    const base::Instant end = solution.back().at + std::chrono::minutes(2);
-    Run run(lesson, lesson.script.cluster.protocol, solution);
-    run.advance(std::min(end, base::Instant(kMaxRunTime)));
-    const std::optional<ExerciseResult> result = run.exerciseResult();
-    return result && result->isSolved;
-}
-
-}  // namespace
 
 std::vector<base::Phrase> findLessonMistakes(const Lesson& lesson) {
     std::vector<base::Phrase> mistakes;
@@ -41,7 +27,7 @@ std::vector<base::Phrase> findLessonMistakes(const Lesson& lesson) {
                 "the exercise does not offer \"{0}\", which its solution uses", format(action)));
         }
     }
-    if (!isSolvedBySolution(lesson)) {
+    if (!solvesExercise(lesson, lesson.exercise->solution)) {
         mistakes.push_back(base::phrase("the solution does not solve the exercise"));
     }
     return mistakes;

@@ -140,6 +140,13 @@ bool Playback::isShowingMoment() const {
     return m_isNarrated && !moments.empty() && moments.back().at == m_run->now();
 }
 
+bool Playback::isShowingResult() const {
+    const std::optional<ExerciseResult> result = m_run->exerciseResult();
+    // The run pauses at the end of the frame in which the result occurs.
+    const base::Duration frame = kMaxFrameTime * std::max(m_speed, 1u);
+    return !m_isNarrated && result && m_run->now() - result->at <= frame;
+}
+
 void Playback::setPlaying(bool isPlaying) {
     m_isPlaying = isPlaying;
     m_readingTime = {};
@@ -269,28 +276,24 @@ void Playback::chooseFocus() {
         }
     };
     addPackets([this](const Packet& packet) { return packet.id == m_selection.packet; });
-    const std::optional<ExerciseResult> result = m_run->exerciseResult();
-    const bool showsWrongAnswer = !m_isNarrated && result && !result->isSolved;
-    if (showsWrongAnswer) {
-        // A lost packet is what a wrong answer has led to, so no other label may cover it.
+    if (isShowingResult()) {
+        // A lost packet is what the answer has led to, so no other label may cover it.
         addPackets(
             [this](const Packet& packet) { return packet.lostAt && *packet.lostAt <= m_scene.at; });
-        if (!m_scene.focus.empty()) {
-            return;
+        if (m_scene.focus.empty()) {
+            // A plain ping or ack would look like the consequence of the answer.
+            addPackets([this](const Packet& packet) {
+                return !packet.data.empty() ||
+                       std::ranges::count(packet.updates, m_selection.node, &Entry::subject) > 0;
+            });
         }
+        return;
     }
     const Moment* moment = findFollowedMoment();
     if (moment && isShowingMoment() && moment->kind != Moment::Kind::Action) {
         // Other labels would distract from the caption.
         addPackets([moment](const Packet& packet) {
             return std::ranges::count(moment->packets, packet.id) > 0;
-        });
-        return;
-    }
-    // An unrelated packet would look like the consequence of the wrong answer.
-    if (showsWrongAnswer && !m_isPlaying) {
-        addPackets([this](const Packet& packet) {
-            return m_selection.node != kNoHost && concernsNode(packet, m_selection.node);
         });
         return;
     }

@@ -77,6 +77,7 @@ private:
     /// Returns the latest moment if the narration is followed, or else null.
     const Moment* findFollowedMoment() const;
     bool isShowingMoment() const;
+    bool isShowingResult() const;
     void playInSlowMotion(base::Duration elapsed);
     void restart(sim::Protocol protocol, std::vector<Action> actions, base::Instant at);
     base::Instant targetTime() const { return m_seekTarget.value_or(m_run->now()); }

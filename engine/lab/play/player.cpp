@@ -60,6 +60,14 @@ HostId chooseDisplayedProber(const Playback& playback) {
     return probe && probe->target == selected ? prober : kNoHost;
 }
 
+bool isProbingSubject(const Scene& scene, const Display& display) {
+    if (display.prober == kNoHost || display.prober > scene.nodes.size()) {
+        return false;
+    }
+    const std::optional<Probe>& probe = scene.node(display.prober).probe;
+    return probe && display.subjects.contains(probe->target);
+}
+
 GossipSettings readGossipSettings(const Run& run) {
     const swim::Options options =
         sim::restrictToProtocol(run.cluster().options().node, run.protocol());
@@ -186,9 +194,19 @@ void Player::showStep(std::size_t index) {
 
 void Player::showExercise() {
     if (hasStagedSteps()) {
-        setMode(Mode::Exercise);
-        playFromEndOfScript({});
+        startExercise(m_lesson->exercise ? Attempt::Own : Attempt::Skipped);
     }
+}
+
+void Player::startExercise(Attempt attempt) {
+    setMode(Mode::Exercise);
+    m_attempt = attempt;
+    std::vector<Action> actions;
+    if (attempt == Attempt::Solution) {
+        actions = m_lesson->exercise->solution;
+    }
+    m_hasSolvingActions = solvesExercise(*m_lesson, actions);
+    playFromEndOfScript(std::move(actions));
 }
 
 void Player::showFreeLab() {
@@ -224,6 +242,11 @@ bool Player::isExerciseOpen() const {
     return m_mode == Mode::Exercise && m_lesson->exercise && !m_playback.run().exerciseResult();
 }
 
+bool Player::acceptsAction() const {
+    const bool isDecided = m_hasSolvingActions || m_playback.run().hasMistake();
+    return isExerciseOpen() && !isDecided && m_attempt == Attempt::Own;
+}
+
 bool Player::isComplete() const {
     if (m_mode != Mode::Exercise) {
         return false;
@@ -246,27 +269,30 @@ void Player::goForward() {
     } else if (m_stepIndex + 1 < m_lesson->steps.size()) {
         showStep(m_stepIndex + 1);
     } else {
-        showExercise();
+        startExercise(Attempt::Own);
     }
 }
 
 void Player::goBack() {
-    if (m_mode == Mode::Exercise) {
+    if (m_mode == Mode::FreeLab) {
+        showExercise();
+    } else if (m_mode == Mode::Exercise) {
         showStep(m_lesson->steps.size() - 1);
-    } else if (m_mode == Mode::Steps && m_stepIndex > 0) {
+    } else if (m_stepIndex > 0) {
         showStep(m_stepIndex - 1);
     }
 }
 
 base::Status Player::choose(std::size_t index) {
-    const bool acceptsAction = isExerciseOpen() && !m_playback.run().hasMistake();
     if (isQuestionOpen() && index < currentStep().choices.size()) {
         m_answer = currentStep().choices[index].isCorrect ? Answer::Correct : Answer::Incorrect;
         notify();
-    } else if (acceptsAction && index < m_lesson->exercise->offers.size()) {
+    } else if (acceptsAction() && index < m_lesson->exercise->offers.size()) {
         if (auto status = m_playback.apply(m_lesson->exercise->offers[index].fault); !status) {
             return status;
         }
+        // The run is deterministic, so a copy of it shows whether these actions suffice.
+        m_hasSolvingActions = solvesExercise(*m_lesson, m_playback.run().actions());
         m_playback.setPlaying(isExerciseOpen());
     }
     return {};
@@ -281,8 +307,7 @@ void Player::showHint() {
 
 void Player::playSolution() {
     if (canPlaySolution()) {
-        m_isHintShown = true;
-        playFromEndOfScript(m_lesson->exercise->solution);
+        startExercise(Attempt::Solution);
     }
 }
 
@@ -340,6 +365,11 @@ Display Player::chooseDisplay() const {
     // After a rewind, the lesson may not have added a subject yet.
     std::erase_if(display.subjects,
                   [this](HostId host) { return host > m_playback.scene().nodes.size(); });
+    // The ack of an unrelated probe would seem to contradict the result.
+    if (m_mode == Mode::Exercise && m_playback.run().exerciseResult() &&
+        !isProbingSubject(m_playback.scene(), display)) {
+        display.prober = kNoHost;
+    }
     return display;
 }
 
@@ -355,7 +385,9 @@ Frame Player::frame() const {
 
 Prompt Player::prompt(const Locale& locale) const {
     if (m_mode == Mode::FreeLab) {
-        return promptForNarration(m_playback.run(), locale);
+        Prompt narration = promptForNarration(m_playback.run(), locale);
+        narration.canGoBack = hasStagedSteps();
+        return narration;
     }
     return m_mode == Mode::Steps ? promptForStep(locale) : promptForExercise(locale);
 }
@@ -398,14 +430,23 @@ Prompt Player::promptForExercise(const Locale& locale) const {
     }
     const Exercise& exercise = *m_lesson->exercise;
     prompt.text = locale.translate(base::phrase("Exercise: {0}", locale.localize(exercise.text)));
-    if (const std::optional<ExerciseResult> result = run.exerciseResult()) {
+    const std::optional<ExerciseResult> result = run.exerciseResult();
+    if (m_attempt == Attempt::Solution) {
+        prompt.detail = describeSolution(locale);
+        if (result) {
+            prompt.result = locale.translate(base::phrase("Solution"));
+            prompt.detail += " " + locale.localize(result->explanation);
+        }
+        return prompt;
+    }
+    if (result) {
         prompt.result = locale.translate(result->isSolved ? base::phrase("Solved")
                                                           : base::phrase("Not solved"));
         prompt.tone = result->isSolved ? Prompt::Tone::Success : Prompt::Tone::Failure;
         prompt.detail = locale.localize(result->explanation);
         return prompt;
     }
-    if (run.hasMistake()) {
+    if (!acceptsAction()) {
         prompt.detail = locale.translate(base::phrase("Watch the cluster."));
         return prompt;
     }
@@ -418,10 +459,19 @@ Prompt Player::promptForExercise(const Locale& locale) const {
     if (!hint.empty() && m_isHintShown) {
         prompt.detail = locale.translate(base::phrase("Hint: {0}", hint));
     } else if (!run.appliedActions().empty()) {
-        prompt.detail = locale.translate(
-            base::phrase("No result yet. Watch the cluster. Some exercises need a second action."));
+        prompt.detail =
+            locale.translate(base::phrase("This alone does not solve the exercise. Watch the "
+                                          "cluster, and choose another action."));
     }
     return prompt;
+}
+
+std::string Player::describeSolution(const Locale& locale) const {
+    std::vector<std::string> names;
+    for (const Action& action : m_lesson->exercise->solution) {
+        names.push_back(nameAction(action.fault, m_lesson->steps.back().scene, locale.translate));
+    }
+    return locale.translate(base::phrase("Actions: {0}.", base::formatList(names, names.size())));
 }
 
 }  // namespace swimscope::lab

@@ -73,6 +73,7 @@ public:
 
     /// Reveals the answer of an open question, or else shows the next step or the exercise.
     void goForward();
+    /// Shows the previous step. Returns from the free lab of a lesson to its exercise.
     void goBack();
     /// Chooses an element of Prompt::choices. Fails if the action cannot be applied.
     base::Status choose(std::size_t index);
@@ -93,6 +94,9 @@ public:
     std::size_t stepIndex() const { return m_stepIndex; }
     /// Returns true while the exercise is solved, or at the end of a lesson without one.
     bool isComplete() const;
+    /// Returns true while the lesson is complete by the student's own work: the student has solved
+    /// its exercise or, in a lesson without one, has continued from its last step.
+    bool isDone() const { return isComplete() && m_attempt == Attempt::Own; }
     /// The run of the exercise and of the free lab.
     Playback& playback() { return m_playback; }
     const Playback& playback() const { return m_playback; }
@@ -102,25 +106,36 @@ public:
 
 private:
     enum class Answer { None, Skipped, Correct, Incorrect };
+    /// How the end of the lesson came about. Skipped is a jump to the end of a lesson without an
+    /// exercise.
+    enum class Attempt { Own, Solution, Skipped };
 
     const Step& currentStep() const { return m_lesson->steps[m_stepIndex]; }
     bool hasStagedSteps() const;
     bool isQuestionOpen() const;
     bool isExerciseOpen() const;
+    /// Returns false once the actions so far decide the result. A further action would make the
+    /// explanation describe something other than what the student did.
+    bool acceptsAction() const;
     bool canPlaySolution() const;
     void setLesson(Lesson lesson);
     void setMode(Mode mode);
+    void startExercise(Attempt attempt);
     void playFromEndOfScript(std::vector<Action> actions);
     void notify() const;
     Display chooseDisplay() const;
     Prompt promptForStep(const Locale& locale) const;
     Prompt promptForExercise(const Locale& locale) const;
+    std::string describeSolution(const Locale& locale) const;
 
     std::shared_ptr<const Lesson> m_lesson;
     Playback m_playback;
     Mode m_mode = Mode::FreeLab;
     std::size_t m_stepIndex = 0;
     Answer m_answer = Answer::None;
+    Attempt m_attempt = Attempt::Skipped;
+    /// True if the actions of the run solve the exercise, now or later.
+    bool m_hasSolvingActions = false;
     bool m_isHintShown = false;
     bool m_isAnimated = true;
     /// The real time that remains until the packet of the previous step has arrived, and then until

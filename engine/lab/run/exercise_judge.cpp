@@ -31,7 +31,6 @@ void ExerciseJudge::handleAction(const sim::Fault& fault) {
             sim::formatFault(offer.fault, sim::defaultHostName) == text) {
             m_mistake = &offer;
             m_rejectAt = m_cluster.now() + *offer.rejectAfter;
-            m_startsWithMistake = !m_hasAction;
         }
     }
     m_hasAction = true;
@@ -45,22 +44,20 @@ void ExerciseJudge::update() {
     if (m_result || !m_hasAction) {
         return;
     }
-    const bool hasReachedGoals =
-        std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); });
-    if (m_mistake && (m_startsWithMistake || !hasReachedGoals)) {
+    if (m_mistake) {
         if (m_cluster.now() >= m_rejectAt) {
-            m_result = ExerciseResult{/*isSolved=*/false, m_mistake->explanation};
+            m_result = ExerciseResult{/*isSolved=*/false, m_mistake->explanation, m_cluster.now()};
         }
         return;
     }
     for (const Exercise::Failure& failure : m_exercise.failures) {
         if (isTrue(failure.condition)) {
-            m_result = ExerciseResult{/*isSolved=*/false, failure.explanation};
+            m_result = ExerciseResult{/*isSolved=*/false, failure.explanation, m_cluster.now()};
             return;
         }
     }
-    if (hasReachedGoals) {
-        m_result = ExerciseResult{/*isSolved=*/true, m_exercise.explanation};
+    if (std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); })) {
+        m_result = ExerciseResult{/*isSolved=*/true, m_exercise.explanation, m_cluster.now()};
     }
 }
 

@@ -11,14 +11,14 @@ namespace swimscope::lab {
 struct ExerciseResult {
     bool isSolved = false;
     Translations explanation;
+    base::Instant at{};
 };
 
 /// Decides the result of an exercise.
 ///
 /// - The exercise starts at the end of the script. Assertions about the past ignore earlier events.
 /// - There is no result before the student's first action, and the first result is final.
-/// - A wrong action is rejected after its delay, and the student gets no further action. As the
-///   first action, it cannot succeed by luck. An earlier action can still reach the goals.
+/// - A wrong action is rejected after its delay, so it cannot succeed by luck.
 /// - Otherwise, a failure condition rejects the answer, and the exercise is solved when all goals
 ///   are true at the same instant.
 class ExerciseJudge final : private sim::RunListener {
@@ -44,7 +44,6 @@ private:
     const base::Instant m_start;
     sim::AssertionHistory m_history;
     bool m_hasAction = false;
-    bool m_startsWithMistake = false;
     /// The first wrong action, and the time of its rejection.
     const Exercise::Offer* m_mistake = nullptr;
     base::Instant m_rejectAt{};

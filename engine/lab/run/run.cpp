@@ -25,6 +25,20 @@ std::size_t countNodes(const sim::Script& script) {
     return script.cluster.nodes + static_cast<std::size_t>(added);
 }
 
+bool solvesExercise(const Lesson& lesson, const std::vector<Action>& actions) {
+    if (actions.empty()) {
+        return false;
+    }
+    const base::Instant end =
+        std::min(actions.back().at + std::chrono::minutes(2), base::Instant(kMaxRunTime));
+    Run run(lesson, lesson.script.cluster.protocol, actions);
+    while (!run.exerciseResult() && run.nextInstant() <= end) {
+        run.advance(run.nextInstant());
+    }
+    const std::optional<ExerciseResult> result = run.exerciseResult();
+    return result && result->isSolved;
+}
+
 Run::Run(const Lesson& lesson, sim::Protocol protocol, std::vector<Action> actions)
     : m_lesson(lesson),
       m_actions(std::move(actions)),

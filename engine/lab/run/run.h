@@ -18,6 +18,10 @@ namespace swimscope::lab {
 /// Returns the number of nodes of a script, including those that it adds during the run.
 std::size_t countNodes(const sim::Script& script);
 
+/// Returns true if `actions`, which are sorted by time, solve the lesson's exercise within two
+/// virtual minutes after the last one.
+bool solvesExercise(const Lesson& lesson, const std::vector<Action>& actions);
+
 /// One execution of a lesson's script and of the user's actions. Lessons, exercises, the free lab
 /// and replays all use it. Single-threaded; reads no system clock.
 ///

@@ -1,6 +1,7 @@
 #include "gui/lab/lessons/lesson_bar.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
@@ -92,12 +93,22 @@ void LessonBar::connectButtons() {
     connect(m_explore, &QPushButton::clicked, this, [this] { m_player.showFreeLab(); });
     connect(m_continue, &QPushButton::clicked, this, [this] { m_player.goForward(); });
     connect(m_next, &QPushButton::clicked, this, &LessonBar::nextLessonRequested);
+    m_next->installEventFilter(this);
     addClickKeys(*m_back, {Qt::Key_PageUp});
     addClickKeys(*m_continue, {Qt::Key_PageDown, Qt::Key_Right});
     addClickKeys(*m_next, {Qt::Key_PageDown});
     // In an exercise, Continue is hidden and the arrow keys select a node.
     connect(new QShortcut(Qt::Key_Left, m_continue), &QShortcut::activated, m_back,
             &QPushButton::click);
+}
+
+/// "Next lesson" appears in the place of the last "Continue", so a double click there would skip
+/// the exercise.
+bool LessonBar::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_next && event->type() == QEvent::MouseButtonDblClick) {
+        return true;
+    }
+    return QFrame::eventFilter(watched, event);
 }
 
 void LessonBar::setHasNextLesson(bool hasNextLesson) {

@@ -29,6 +29,9 @@ public:
 Q_SIGNALS:
     void nextLessonRequested();
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void connectButtons();
     void refresh();

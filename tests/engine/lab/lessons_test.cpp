@@ -10,7 +10,6 @@
 #include "engine/lab/lesson/lesson_stage.h"
 #include "engine/lab/play/action_text.h"
 #include "engine/lab/play/player.h"
-#include "engine/lab/scene/packet_decoder.h"
 #include "engine/sim/script/fault_text.h"
 #include "tests/engine/lab/lab_support.h"
 
@@ -214,7 +213,10 @@ TEST_P(CourseLesson, PlayerShowsEachStepAndEachReplyAfterItsRequest) {
         player.goForward();
     }
     EXPECT_EQ(player.mode(), Player::Mode::Exercise);
+    EXPECT_EQ(player.isDone(), !lesson.exercise);
+    player.showExercise();
     EXPECT_EQ(player.isComplete(), !lesson.exercise);
+    EXPECT_FALSE(player.isDone()) << "a jump to the end";
 }
 
 TEST_P(CourseLesson, PlayerCompletesTheExerciseWithTheRightChoices) {
@@ -232,7 +234,7 @@ TEST_P(CourseLesson, PlayerCompletesTheExerciseWithTheRightChoices) {
         ASSERT_TRUE(player.choose(static_cast<std::size_t>(choice - choices.begin())));
     }
     playUntilPaused(player);
-    EXPECT_TRUE(player.isComplete());
+    EXPECT_TRUE(player.isDone());
     EXPECT_EQ(player.prompt(kEnglishLocale).result, "Solved");
     EXPECT_EQ(player.prompt(kEnglishLocale).canRunExperiment, lesson.experiment.has_value());
 }
@@ -257,14 +259,124 @@ TEST_P(CourseLesson, PlayerRejectsAWrongChoiceAndThenPlaysTheSolution) {
         const Scene& scene = player.playback().scene();
         for (const auto id : scene.focus) {
             const Packet& packet = *scene.findPacket(id);
-            const HostId node = player.playback().selection().node;
-            const bool isRelated = node != kNoHost && concernsNode(packet, node);
-            EXPECT_TRUE(packet.lostAt || isRelated) << "choice " << i;
+            const bool isPlain = packet.updates.empty() && packet.data.empty();
+            EXPECT_TRUE(packet.lostAt || !isPlain) << "choice " << i;
         }
         player.playSolution();
         playUntilPaused(player);
         EXPECT_TRUE(player.isComplete());
+        EXPECT_FALSE(player.isDone());
+        EXPECT_EQ(player.prompt(kEnglishLocale).result, "Solution");
     }
+}
+
+/// Makes two choices with a pause between them, and plays until the result.
+void chooseTwice(Player& player, std::size_t first, base::Duration pause, std::size_t second) {
+    player.showExercise();
+    player.playback().setSpeed(1);
+    ASSERT_TRUE(player.choose(first));
+    for (base::Duration time{}; time < pause; time += 100ms) {
+        player.tick(100ms);
+    }
+    ASSERT_TRUE(player.choose(second));
+    for (int frame = 0; frame < 600 && player.isMoving(); ++frame) {
+        player.tick(100ms);
+    }
+}
+
+void expectResultDescribesActions(const Player& player, std::size_t first) {
+    const Lesson& lesson = player.lesson();
+    const lab::Run& run = player.playback().run();
+    const Action firstAction{base::Instant(lesson.script.duration),
+                             lesson.exercise->offers[first].fault};
+    if (solvesExercise(lesson, {firstAction})) {
+        EXPECT_EQ(run.actions().size(), 1u) << "no action may follow the right answer";
+        EXPECT_TRUE(player.isDone());
+    }
+    const std::optional<ExerciseResult> result = run.exerciseResult();
+    if (!result) {
+        EXPECT_FALSE(player.prompt(kEnglishLocale).choices.empty()) << "a dead end";
+        return;
+    }
+    const Frame frame = player.frame();
+    const PictureLabels labels(frame.scene, frame.display, kEnglishLocale.translate);
+    if (result->isSolved) {
+        EXPECT_FALSE(run.hasMistake());
+        // The exercises that show a protocol period are about a failed probe.
+        EXPECT_FALSE(labels.describeProbe(frame.now).contains("ack received"));
+        return;
+    }
+    // The same run, judged only by its goals, must not be a solution.
+    Lesson lenient = lesson;
+    for (Exercise::Offer& offer : lenient.exercise->offers) {
+        offer.rejectAfter.reset();
+    }
+    lab::Run copy(lenient, run.protocol(), run.actions());
+    copy.advance(result->at);
+    EXPECT_FALSE(copy.exerciseResult().value_or(ExerciseResult()).isSolved);
+}
+
+TEST_P(CourseLesson, ResultDescribesEachPairOfActions) {
+    const std::size_t count = lesson.exercise ? lesson.exercise->offers.size() : 0;
+    Player player;
+    player.openLesson(lesson);
+    for (std::size_t first = 0; first < count; ++first) {
+        for (std::size_t second = 0; second < count; ++second) {
+            for (const base::Duration pause : {0ms, 1300ms, 4600ms}) {
+                SCOPED_TRACE(testing::Message()
+                             << first << ", " << base::toSeconds(pause) << " s, " << second);
+                chooseTwice(player, first, pause, second);
+                expectResultDescribesActions(player, first);
+            }
+        }
+    }
+}
+
+TEST_P(CourseLesson, NoNodeSendsAnUpdateMoreOftenThanItsLimit) {
+    if (!lesson.exercise || !lesson.exercise->display.has(Display::Item::Queue)) {
+        return;
+    }
+    for (const sim::Protocol protocol : sim::kProtocols) {
+        for (const base::Duration delay : kDelays) {
+            const Action action{exerciseStart() + delay, lesson.exercise->solution.front().fault};
+            lab::Run run(lesson, protocol, {action});
+            for (base::Duration time{}; time < 30s; time += 100ms) {
+                run.advance(action.at + time);
+                const Scene scene = run.recorder().captureScene();
+                const Node& subject = scene.node(*lesson.exercise->display.subjects.begin());
+                const Spread spread = subject.spread.value_or(Spread());
+                for (const auto& [host, count] : spread.transmissions) {
+                    ASSERT_LE(count, scene.node(host).transmitLimit)
+                        << sim::protocolKeyword(protocol);
+                }
+            }
+        }
+    }
+}
+
+TEST_P(CourseLesson, PictureMarksEachRejectionOfAPeer) {
+    if (GetParam().stem() != "18-rejecting-peers") {
+        return;
+    }
+    Player player;
+    player.openLesson(lesson);
+    const auto describe = [&player](HostId host) {
+        playUntilPaused(player);
+        const Frame frame = player.frame();
+        return PictureLabels(frame.scene, frame.display, kEnglishLocale.translate)
+            .summarizeNode(host);
+    };
+    EXPECT_FALSE(describe(1).contains("rejected"));
+    player.showStep(2);
+    EXPECT_TRUE(describe(1).contains("NotifyMerge rejected"));
+    player.showStep(5);
+    EXPECT_FALSE(describe(1).contains("rejected"));
+    EXPECT_TRUE(describe(2).ends_with("filter: NotifyMerge, NotifyAlive rejected"));
+    player.showExercise();
+    ASSERT_TRUE(player.choose(0));
+    EXPECT_TRUE(describe(2).contains("NotifyMerge rejected"));
+    player.playSolution();
+    EXPECT_FALSE(describe(2).contains("rejected"));
 }
 
 TEST_P(CourseLesson, PictureKeepsTheLostPacketOfABlockedAction) {

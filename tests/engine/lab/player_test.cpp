@@ -62,14 +62,22 @@ TEST_F(LessonPlayer, ReportsTheEndOfARun) {
 TEST_F(LessonPlayer, FreeLabHasTheClusterOfTheLessonButNotItsControls) {
     player.showFreeLab();
     player.goForward();
-    player.goBack();
     EXPECT_TRUE(player.choose(0));
     EXPECT_TRUE(prompt().text.starts_with("Select a node"));
     EXPECT_EQ(player.frame().scene.nodes.size(), 3u);
     player.openRun(*readRun(writeRun(player.playback().run())));
     player.showStep(0);
     player.showExercise();
+    player.goBack();
+    EXPECT_FALSE(prompt().canGoBack);
     EXPECT_EQ(player.mode(), Player::Mode::FreeLab);
+}
+
+TEST_F(LessonPlayer, BackReturnsFromTheFreeLabToTheExercise) {
+    player.showFreeLab();
+    EXPECT_TRUE(prompt().canGoBack);
+    player.goBack();
+    EXPECT_EQ(prompt().text, "Exercise: x");
 }
 
 TEST_F(LessonPlayer, AnimationCanBeTurnedOff) {

@@ -98,6 +98,20 @@ private Q_SLOTS:
         }
     }
 
+    void doubleClickOnTheLastContinueKeepsTheExercise() {
+        QCOMPARE(m_lab->window.openLesson(3), QString());
+        m_lab->workspace().player().showStep(lesson().steps.size() - 1);
+        m_lab->click("lessonContinue");
+        QPushButton& next = m_lab->find<QPushButton>("lessonNext");
+        // The widget under the pointer gets these two events for the second click.
+        for (const QEvent::Type type : {QEvent::MouseButtonDblClick, QEvent::MouseButtonRelease}) {
+            const QPointF center = next.rect().center();
+            QMouseEvent event(type, center, next.mapToGlobal(center), Qt::LeftButton, {}, {});
+            QCoreApplication::sendEvent(&next, &event);
+        }
+        QCOMPARE(m_lab->workspace().mode(), lab::Player::Mode::Exercise);
+    }
+
     void answerKeepsTheQuestion() {
         QCOMPARE(m_lab->window.openLesson(1), QString());
         const auto question = std::ranges::find_if(
@@ -265,7 +279,17 @@ private Q_SLOTS:
         m_lab->window.openContents();
         m_lab->click("contentsLesson17");
         m_lab->workspace().player().showExercise();
+        QVERIFY(!isShownAsDone(17));
+        m_lab->click("lessonBack");
+        m_lab->click("lessonContinue");
         QVERIFY(isShownAsDone(17));
+
+        QCOMPARE(m_lab->window.openLesson(3), QString());
+        m_lab->workspace().player().showExercise();
+        m_lab->click("exerciseSolve");
+        QVERIFY(m_lab->runFor(30s));
+        QCOMPARE(m_lab->text("lessonResult"), "Solution");
+        QVERIFY(!isShownAsDone(4));
 
         QCOMPARE(m_lab->window.openLesson(m_lab->lessonCount() - 1), QString());
         m_lab->workspace().player().showExercise();
