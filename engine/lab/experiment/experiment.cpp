@@ -73,6 +73,19 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
             {1, 2, 3, 4, 6, 8}};
 }
 
+std::vector<FreeLabParameter> listExperimentParameters(ExperimentKind kind,
+                                                       const FreeLabSettings& settings) {
+    // By ExperimentKind. The free lab has no parameter for the packet loss.
+    constexpr std::string_view kVariedKeys[] = {"nodes", "", "suspicionMult"};
+    std::vector<FreeLabParameter> parameters = listFreeLabParameters(settings);
+    std::ranges::find(parameters, "nodes", &FreeLabParameter::key)->maximum =
+        static_cast<int>(Experiment::kMaxFixedNodes);
+    std::erase_if(parameters, [&](const FreeLabParameter& parameter) {
+        return parameter.key == kVariedKeys[std::to_underlying(kind)];
+    });
+    return parameters;
+}
+
 std::optional<ExperimentPoint::Summary> ExperimentPoint::summarize() const {
     if (results.size() < Experiment::kSeeds ||
         std::ranges::count(results, std::optional<double>()) > 0) {
@@ -124,6 +137,10 @@ public:
         return base::toSeconds(m_simulation.now() - m_start);
     }
 
+    /// Returns true if no node received the update for more than a protocol period, and a push/pull
+    /// then delivered it.
+    bool hasStalled() const { return m_hasStalled; }
+
 private:
     static constexpr sim::HostId kSubject = 1;
 
@@ -139,6 +156,10 @@ private:
             m_deaths.emplace(died->member.name(), died->member.incarnation);
         } else if (std::get_if<swim::NodeUpdated>(&record.event) && record.observer != kSubject) {
             m_updated.insert(record.observer);
+            m_latestGap = record.instant - std::exchange(m_latestUpdate, record.instant);
+        } else if (std::get_if<swim::PushPullDone>(&record.event) &&
+                   record.instant == m_latestUpdate) {
+            m_hasStalled |= m_latestGap > m_simulation.options().node.probeInterval;
         }
     }
 
@@ -146,6 +167,10 @@ private:
     const base::Instant m_start;
     const base::Instant m_end;
     std::set<sim::HostId> m_updated;
+    /// The latest time at which a node received the update, and the time since the one before.
+    base::Instant m_latestUpdate = m_start;
+    base::Duration m_latestGap{};
+    bool m_hasStalled = false;
     /// By name and incarnation, so that a death counts once although every node reports it.
     std::set<std::pair<std::string, std::uint32_t>> m_deaths;
     sim::Cluster m_simulation;
@@ -177,6 +202,7 @@ bool Experiment::advance(std::uint64_t budget) {
     }
     if (m_trial->advance(budget)) {
         point.results.push_back(m_trial->result());
+        m_stalledCount += m_trial->hasStalled() ? 1 : 0;
         m_trial.reset();
         ++m_finishedCount;
     }
@@ -232,6 +258,12 @@ base::Phrase Experiment::describeStatus() const {
                 "that far within {1} protocol periods.",
                 kSeeds, kTrialLength);
         }
+    }
+    if (m_stalledCount > 0) {
+        return base::phrase(
+            "Mean and range of {0} seeds. In {1} of {2} runs, gossip missed a node, which then "
+            "waited for a push/pull. A higher RetransmitMult prevents that.",
+            kSeeds, m_stalledCount, m_finishedCount);
     }
     return base::phrase("Mean and range of {0} seeds.", kSeeds);
 }

@@ -9,6 +9,7 @@
 #include "engine/base/phrase.h"
 #include "engine/lab/experiment/experiment_kind.h"
 #include "engine/lab/lesson/locale.h"
+#include "engine/lab/play/free_lab.h"
 #include "engine/sim/cluster/cluster_options.h"
 
 namespace swimscope::lab {
@@ -27,6 +28,10 @@ struct ExperimentInfo {
     std::vector<std::uint32_t> values;
 };
 ExperimentInfo describeExperiment(ExperimentKind kind);
+/// Returns the parameters of a free lab that have an effect on the experiment, with their ranges
+/// there.
+std::vector<FreeLabParameter> listExperimentParameters(ExperimentKind kind,
+                                                       const FreeLabSettings& settings);
 
 /// The results for one value of the parameter.
 struct ExperimentPoint {
@@ -78,6 +83,8 @@ private:
     sim::ClusterOptions m_cluster;
     std::vector<ExperimentPoint> m_points;
     std::size_t m_finishedCount = 0;
+    /// The number of runs in which the spread stalled until a push/pull.
+    std::size_t m_stalledCount = 0;
     std::unique_ptr<Trial> m_trial;
 };
 

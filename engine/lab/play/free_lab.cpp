@@ -50,7 +50,7 @@ std::vector<FreeLabParameter> listClusterParameters(const sim::ClusterOptions& c
          static_cast<int>(node.gossipNodes), noGossip},
         {"gossipInterval", base::phrase("GossipInterval (ms)"), 50, 5'000, 50,
          toWholeMilliseconds(node.gossipInterval), noGossip},
-        {"retransmitMult", base::phrase("RetransmitMult"), 1, 10, 1,
+        {"retransmitMult", base::phrase("RetransmitMult (4 in memberlist)"), 1, 10, 1,
          static_cast<int>(node.retransmitMult)},
     };
 }
@@ -79,10 +79,9 @@ std::vector<FreeLabParameter> listFreeLabParameters(const FreeLabSettings& setti
     cluster.protocol = settings.protocol;
     cluster.node = swim::Options::preset(settings.timing);
     // Without gossip packets and push/pulls, a refutation with memberlist's four transmissions
-    // often misses a node, and then no suspicion timeout is long enough.
-    if (settings.protocol == sim::Protocol::Swim) {
-        cluster.node.retransmitMult = 10;
-    }
+    // often misses a node, and then no suspicion timeout is long enough. All protocols get the same
+    // value, so that a comparison changes only the protocol.
+    cluster.node.retransmitMult = 10;
     return listClusterParameters(cluster);
 }
 
@@ -120,6 +119,13 @@ base::Result<Lesson> makeFreeLab(const FreeLabSettings& settings) {
         return base::Error{base::phrase("Unknown parameter: {0}", remaining.begin()->first)};
     }
     return readLesson(script + "run 0s\n");
+}
+
+sim::ClusterOptions chooseExperimentCluster(const Run& run) {
+    if (run.lesson().steps.empty()) {
+        return run.cluster().options();
+    }
+    return makeFreeLab({run.protocol()})->script.cluster;
 }
 
 sim::Fault makeBroadcast(const Run& run, HostId host) {

@@ -41,6 +41,10 @@ FreeLabSettings readFreeLabSettings(const sim::ClusterOptions& cluster);
 /// Returns a lesson without steps. Fails if a key is unknown or a value is out of range.
 base::Result<Lesson> makeFreeLab(const FreeLabSettings& settings = {});
 
+/// Returns the cluster for an experiment that starts from a free lab. A lesson's options are tuned
+/// for its story, so its lab contributes only the protocol.
+sim::ClusterOptions chooseExperimentCluster(const Run& run);
+
 /// These number the text, which distinguishes its receivers from those of earlier messages.
 sim::Fault makeBroadcast(const Run& run, HostId host);
 sim::Fault makeMessage(const Run& run, HostId from, HostId to, bool isReliable);

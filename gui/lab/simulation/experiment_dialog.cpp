@@ -30,21 +30,34 @@ ExperimentDialog::ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterO
         makeParagraph(this, QStringLiteral("experimentStatus"), FontRole::Small, "secondary");
     m_export = makeButton(this, QStringLiteral("experimentExport"));
     m_export->setText(tr("Export CSV…"));
-    setDisabledReason(*m_export, tr("The experiment is still running"));
+    m_export->hide();
+    m_run = makeButton(this, QStringLiteral("experimentRun"), "primary");
+    m_run->setText(tr("Run experiment"));
+    m_run->setDefault(true);
     m_close = makeButton(this, QStringLiteral("experimentClose"));
     m_close->setText(tr("Cancel"));
-    m_close->setDefault(true);
-    makeColumnLayout(this,
-                     {method,
-                      parameters,
-                      {m_plot, 1},
-                      makeRowLayout(nullptr, {{m_status, 1}, m_export, m_close}, {.spacing = 8})},
-                     {.margins = {16, 16, 16, 16}, .spacing = 10});
+    makeColumnLayout(
+        this,
+        {method,
+         parameters,
+         {m_plot, 1},
+         makeRowLayout(nullptr, {{m_status, 1}, m_run, m_export, m_close}, {.spacing = 8})},
+        {.margins = {16, 16, 16, 16}, .spacing = 10});
 
+    connect(m_run, &QPushButton::clicked, this, &ExperimentDialog::start);
     connect(m_export, &QPushButton::clicked, this, &ExperimentDialog::exportCsv);
     connect(m_close, &QPushButton::clicked, this, &QDialog::reject);
     connect(this, &QDialog::finished, &m_timer, &QTimer::stop);
     connect(&m_timer, &QTimer::timeout, this, &ExperimentDialog::advance);
+    m_run->setFocus();
+}
+
+void ExperimentDialog::start() {
+    m_close->setDefault(true);
+    m_close->setFocus();
+    m_run->hide();
+    setDisabledReason(*m_export, tr("The experiment is still running"));
+    m_export->show();
     m_timer.start(0);
 }
 

@@ -12,7 +12,8 @@ namespace swimscope::gui {
 
 class ExperimentPlot;
 
-/// Runs an experiment in slices on the GUI thread, and plots it. Closing the dialog cancels it.
+/// Shows the assignment of an experiment. Once the student has had time to predict the result and
+/// starts it, runs it in slices on the GUI thread and plots it. Closing the dialog cancels it.
 class ExperimentDialog final : public QDialog {
     Q_OBJECT
 
@@ -20,6 +21,7 @@ public:
     ExperimentDialog(lab::ExperimentKind kind, const sim::ClusterOptions& cluster, QWidget* parent);
 
 private:
+    void start();
     void advance();
     void showResults();
     void exportCsv();
@@ -27,6 +29,7 @@ private:
     lab::Experiment m_experiment;
     ExperimentPlot* m_plot;
     QLabel* m_status;
+    QPushButton* m_run;
     QPushButton* m_export;
     QPushButton* m_close;
     QTimer m_timer{this};

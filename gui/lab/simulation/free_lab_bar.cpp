@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "engine/lab/play/free_lab.h"
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_menu.h"
@@ -119,7 +120,8 @@ QMenu* FreeLabBar::makeExperimentMenu() {
     for (const lab::ExperimentKind kind : lab::kExperimentKinds) {
         menu->addAction(translatePhrase(lab::describeExperiment(kind).title), this, [this, kind] {
             m_driver.playback().setPlaying(false);
-            ExperimentDialog(kind, m_driver.playback().run().cluster().options(), this).exec();
+            ExperimentDialog(kind, lab::chooseExperimentCluster(m_driver.playback().run()), this)
+                .exec();
         });
     }
     return menu;

@@ -41,7 +41,7 @@ NewLabDialog::NewLabDialog(QWidget* parent) : QDialog(parent), m_form(new QFormL
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(start, &QPushButton::clicked, this, &QDialog::accept);
     connect(m_timing, &QComboBox::currentIndexChanged, this, &NewLabDialog::loadPreset);
-    connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewLabDialog::changeProtocol);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewLabDialog::enableOptions);
     onWidgetEvents(*this, {QEvent::Show},
                    [this] { m_numbers.at("nodes")->setFocus(Qt::TabFocusReason); });
     enableOptions();
@@ -90,20 +90,6 @@ void NewLabDialog::loadPreset() {
             field.setValue(parameter.defaultValue);
         }
     }
-}
-
-void NewLabDialog::changeProtocol() {
-    const lab::FreeLabSettings current = settings();
-    const auto before = lab::listFreeLabParameters({m_shownProtocol, current.timing});
-    const auto after = lab::listFreeLabParameters(current);
-    for (std::size_t i = 0; i < after.size(); ++i) {
-        if (QSpinBox& field = *m_numbers.at(after[i].key);
-            field.value() == before[i].defaultValue) {
-            field.setValue(after[i].defaultValue);
-        }
-    }
-    m_shownProtocol = current.protocol;
-    enableOptions();
 }
 
 void NewLabDialog::enableOptions() {

@@ -27,15 +27,11 @@ private:
     void addNumber(const lab::FreeLabParameter& parameter);
     QComboBox* addList(const char* name, const QString& label);
     void loadPreset();
-    /// Gives each field that has its default the default of the selected protocol.
-    void changeProtocol();
     void enableOptions();
 
     QFormLayout* m_form;
     QComboBox* m_protocol;
     QComboBox* m_timing;
-    /// The protocol whose defaults the fields show.
-    sim::Protocol m_shownProtocol = lab::FreeLabSettings().protocol;
     /// By lab::FreeLabParameter::key.
     std::map<std::string_view, QSpinBox*> m_numbers;
 };

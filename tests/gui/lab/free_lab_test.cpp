@@ -117,8 +117,12 @@ class FreeLabTest : public QObject {
     QString readExperiment(const std::function<void()>& start) {
         QString text;
         QTimer::singleShot(0, this, [&] {
+            QCoreApplication::processEvents();
+            // The student must be able to predict the result first.
+            const bool hasWaited = m_lab->text("experimentStatus").isEmpty();
+            m_lab->click("experimentRun");
             const auto& button = m_lab->find<QPushButton>("experimentExport");
-            if (QTest::qWaitFor([&] { return button.isEnabled(); }, 60'000)) {
+            if (hasWaited && QTest::qWaitFor([&] { return button.isEnabled(); }, 60'000)) {
                 text = m_lab->text("experimentParameters") + " " +
                        m_lab->find<QWidget>("experimentPlot").accessibleDescription();
             }
@@ -300,7 +304,7 @@ private Q_SLOTS:
             QVERIFY(!fanOut.isEnabled() && !interval.isEnabled());
             QCOMPARE(m_lab->find<QSpinBox>("newLabRetransmitMult").value(), 10);
             m_lab->choose("newLabProtocol", 1);
-            QCOMPARE(m_lab->find<QSpinBox>("newLabRetransmitMult").value(), 4);
+            QCOMPARE(m_lab->find<QSpinBox>("newLabRetransmitMult").value(), 10);
             QVERIFY(fanOut.isEnabled() && interval.isEnabled());
             m_lab->choose("newLabTiming", 1);
             QCOMPARE(interval.value(), 500);
