@@ -81,11 +81,13 @@ public:
             addFlight(packet);
         }
         addClusterText();
-        addSettings();
-        addPeriod();
         for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             addNode(host);
             addNodeGlyph(host);
+        }
+        if (isPeriodStripFree()) {
+            addSettings();
+            addPeriod();
         }
         for (HostId host = 1; host <= m_scene.nodes.size(); ++host) {
             if (host != m_display.inspected) {
@@ -155,6 +157,13 @@ private:
             }
         }
         return false;
+    }
+
+    /// On a phone, the nodes and their values take precedence over the strip.
+    bool isPeriodStripFree() const {
+        const double top = m_layout.clusterArea().bottom();
+        const Rect strip{0, top, m_layout.size().width, m_layout.size().height - top};
+        return isFree(strip) && !coversNode(strip);
     }
 
     void addCuts() {
@@ -695,7 +704,7 @@ private:
     /// Adds a bar from the ping to the end of the protocol period, filled up to the current time.
     void addPeriod() {
         constexpr double kWidth = 440;
-        // A shorter bar leaves room for the settings beside it.
+        // A shorter bar leaves room for its labels, and for the settings beside it.
         constexpr double kCompactWidth = 360;
         constexpr double kTitleHeight = 24;
         constexpr double kTitleGap = 4;
@@ -708,7 +717,7 @@ private:
             return;
         }
         const Probe& probe = *m_scene.node(m_display.prober).probe;
-        const double width = m_layout.canvas() == Canvas::Compact ? kCompactWidth : kWidth;
+        const double width = m_layout.size().width < 2 * kWidth ? kCompactWidth : kWidth;
         const Rect title{(m_layout.size().width - width) / 2, m_layout.clusterArea().bottom(),
                          width, kTitleHeight};
         const Rect bar{title.left, title.bottom() + kTitleGap, width, kBarHeight};

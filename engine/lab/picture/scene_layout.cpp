@@ -27,6 +27,9 @@ CanvasGeometry findCanvasGeometry(Canvas canvas) {
     if (canvas == Canvas::Compact) {
         return {{760, 526 + kPeriodStripHeight}, {245, 120, 270, 326}, {220, 4, 534, 520}};
     }
+    if (canvas == Canvas::Phone) {
+        return {{460, 446 + kPeriodStripHeight}, {85, 148, 290, 202}, {0, 90, 460, 420}};
+    }
     return {{520, 660 + kPeriodStripHeight}, {95, 210, 330, 290}, {4, 110, 512, 548}};
 }
 
@@ -82,6 +85,10 @@ double findCanvasScale(Canvas canvas, Size available) {
 
 Canvas chooseCanvas(Size available) {
     constexpr double kMinLegibleScale = 0.65;
+    constexpr double kMaxPhoneWidth = 440;
+    if (available.width <= kMaxPhoneWidth) {
+        return Canvas::Phone;
+    }
     const auto scale = [available](Canvas canvas) { return findCanvasScale(canvas, available); };
     if (scale(Canvas::Wide) >= kMinLegibleScale) {
         return Canvas::Wide;
@@ -125,18 +132,20 @@ Segment SceneLayout::findPath(HostId from, HostId to) const {
 
 double SceneLayout::maxValuesHeight() const {
     if (m_positions.size() > 4) {
-        return m_canvas == Canvas::Tall ? 80 : 104;
+        return hasValuesAtSides() ? 104 : 80;
     }
-    return m_canvas == Canvas::Tall ? 118 : 160;
+    if (m_canvas == Canvas::Phone) {
+        return 108;
+    }
+    return hasValuesAtSides() ? 160 : 118;
 }
 
 Rect SceneLayout::placeValues(HostId host, Size size) const {
-    return m_canvas == Canvas::Tall ? placeAboveOrBelow(host, size, 8)
-                                    : placeBeside(host, size, 18);
+    return hasValuesAtSides() ? placeBeside(host, size, 18) : placeAboveOrBelow(host, size, 8);
 }
 
 Rect SceneLayout::placeStatus(HostId host, Size size) const {
-    if (m_canvas != Canvas::Tall) {
+    if (hasValuesAtSides()) {
         return placeAboveOrBelow(host, size, 7);
     }
     // The outer side has the values, so the status is on the opposite one.
@@ -179,7 +188,8 @@ Rect SceneLayout::placeAboveOrBelow(HostId host, Size size, double gap) const {
 
 Rect SceneLayout::moveIntoArea(Rect rect) const {
     constexpr double kMargin = 2;
-    const Rect area = clusterArea();
+    const Rect area =
+        m_canvas == Canvas::Phone ? Rect{0, 0, m_size.width, m_size.height} : clusterArea();
     rect.left = std::max(kMargin, std::min(rect.left, area.right() - kMargin - rect.width));
     rect.top = std::max(0.0, std::min(rect.top, area.bottom() - kMargin - rect.height));
     return rect;

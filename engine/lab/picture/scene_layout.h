@@ -7,13 +7,14 @@
 
 namespace swimscope::lab {
 
-/// The shape of a picture. Compact is for a small window, and Tall is for a phone.
-enum class Canvas { Wide, Compact, Tall };
+/// The shape of a picture. Compact is for a small window, and Tall is for a narrow one. Phone is
+/// so small that the values of the nodes also use the strip of the protocol period.
+enum class Canvas { Wide, Compact, Tall, Phone };
 
 /// Returns the factor by which a canvas is scaled to fit into `available`.
 double findCanvasScale(Canvas canvas, Size available);
 /// Returns the wide canvas, which has the most room for packets, as long as its text is legible.
-/// Otherwise returns the canvas with the largest text.
+/// Otherwise returns the canvas with the largest text. Only a phone's width gets Canvas::Phone.
 Canvas chooseCanvas(Size available);
 
 /// The positions of the nodes, which depend only on their number. Coordinates are those of the
@@ -47,6 +48,9 @@ public:
     Rect placeGlyph(HostId host) const;
 
 private:
+    bool hasValuesAtSides() const {
+        return m_canvas == Canvas::Wide || m_canvas == Canvas::Compact;
+    }
     Rect placeBeside(HostId host, Size size, double gap) const;
     Rect placeAboveOrBelow(HostId host, Size size, double gap) const;
     Rect moveIntoArea(Rect rect) const;

@@ -73,7 +73,7 @@ void checkCrashPicture(Canvas canvas, HostId count, HostId crashed) {
 }
 
 TEST(LabPicture, ShowsAStateAtItsSubjectAndCheckMarksAtThePeers) {
-    for (const Canvas canvas : {Canvas::Wide, Canvas::Compact, Canvas::Tall}) {
+    for (const Canvas canvas : {Canvas::Wide, Canvas::Compact, Canvas::Tall, Canvas::Phone}) {
         for (const HostId count : {7u, 16u, 40u, 100u}) {
             for (HostId crashed = 1; crashed <= count; ++crashed) {
                 checkCrashPicture(canvas, count, crashed);
