@@ -52,6 +52,13 @@ lab::FreeLabSettings readSettings(const json::Value& request) {
     return settings;
 }
 
+/// The page has no buttons for the actions on the cluster, so its list includes them.
+std::vector<lab::ActionGroup> listPageActions(const lab::Playback& playback) {
+    std::vector<lab::ActionGroup> groups = lab::listActions(playback);
+    groups.push_back({{}, {sim::AddHost{}, sim::Heal{}}});
+    return groups;
+}
+
 }  // namespace
 
 Course::Course(MeasureFunction measureText) : m_measureText(std::move(measureText)) {
@@ -125,6 +132,8 @@ base::Status Course::control(const json::Value& request) {
         m_player.playback().setPlaying(request.at("isPlaying").text == "true");
     } else if (command == "step") {
         m_player.playback().step();
+    } else if (command == "undo" && m_player.mode() == lab::Player::Mode::FreeLab) {
+        m_player.playback().undo();
     } else if (command == "speed") {
         m_player.playback().setSpeed(readNumber(request.at("value")));
     } else if (command == "select") {
@@ -195,8 +204,16 @@ json::Value Course::describeLesson(const json::Value& file) const {
 }
 
 json::Value Course::listParameters(const json::Value& request) const {
+    const lab::FreeLabSettings settings = readSettings(request);
+    const json::Value& experiment = request.at("experiment");
+    const std::size_t index = readNumber(experiment);
+    const bool isExperiment =
+        experiment.type != json::Type::Null && index < std::size(lab::kExperimentKinds);
+    const std::vector<lab::FreeLabParameter> parameters =
+        isExperiment ? lab::listExperimentParameters(lab::kExperimentKinds[index], settings)
+                     : lab::listFreeLabParameters(settings);
     std::vector<json::Value> fields;
-    for (const lab::FreeLabParameter& field : lab::listFreeLabParameters(readSettings(request))) {
+    for (const lab::FreeLabParameter& field : parameters) {
         fields.push_back(
             makeObject({{"key", field.key},
                         {"label", m_catalog.translate(field.label)},
@@ -242,7 +259,7 @@ base::Status Course::open(base::Result<lab::Lesson> lesson) {
 
 base::Status Course::act(const json::Value& request) {
     std::vector<sim::Fault> actions;
-    for (const lab::ActionGroup& group : lab::listActions(m_player.playback())) {
+    for (const lab::ActionGroup& group : listPageActions(m_player.playback())) {
         actions.insert(actions.end(), group.actions.begin(), group.actions.end());
     }
     const std::size_t index = readNumber(request.at("index"));
@@ -286,6 +303,7 @@ json::Value Course::draw(const json::Value& request) {
                     {"protocol", m_catalog.translate(lab::nameProtocol(frame.scene.protocol))},
                     {"summary", labels.summarizePicture()},
                     {"isComplete", m_player.isComplete()},
+                    {"isDone", m_player.isDone()},
                     {"isMoving", m_player.isMoving()},
                     {"isPlaying", m_player.playback().isPlaying()},
                     {"speed", m_player.playback().speed()}});
@@ -323,7 +341,7 @@ json::Value Course::describeLab(const lab::SceneLayout& layout) const {
                                     {"isSelected", host == playback.selection().node}}));
     }
     std::vector<json::Value> actions;
-    for (const lab::ActionGroup& group : lab::listActions(playback)) {
+    for (const lab::ActionGroup& group : listPageActions(playback)) {
         std::vector<std::string> texts;
         for (const sim::Fault& fault : group.actions) {
             texts.push_back(lab::nameAction(fault, scene, m_locale.translate));
@@ -331,7 +349,9 @@ json::Value Course::describeLab(const lab::SceneLayout& layout) const {
         actions.push_back(
             makeObject({{"title", m_catalog.translate(group.title)}, {"texts", texts}}));
     }
-    return makeObject({{"nodes", nodes}, {"actions", actions}});
+    return makeObject({{"nodes", nodes},
+                       {"actions", actions},
+                       {"canUndo", !playback.run().appliedActions().empty()}});
 }
 
 json::Value Course::drawExperiment(const json::Value& request) const {

@@ -18,10 +18,11 @@ namespace swimscope::course {
 /// A request is an object with a `command` and its arguments:
 ///
 ///     start language messages lessons    Returns the contents and the texts of the page.
-///     listParameters settings            Returns the fields of the free lab.
+///     listParameters settings experiment    Returns the fields of the free lab, or of the
+///                                           experiment with that index.
 ///     openLesson index, openLab settings
 ///     showStep index, showExercise, explore, forward, back, choose index, hint, solution
-///     play isPlaying, step, speed value, select index, act index
+///     play isPlaying, step, speed value, select index, act index, undo
 ///     draw elapsed width height isAnimated    Advances, and returns the picture and the controls.
 ///     startExperiment index settings, advanceExperiment, drawExperiment width height
 ///     hashLesson index                   Returns the trace hash of `swimscope-node simulate`.

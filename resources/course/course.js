@@ -95,14 +95,6 @@ class Course {
     this.update();
   }
 
-  /** Opens an address. The current address starts again. */
-  navigate(address) {
-    if (address !== location.hash) {
-      history.pushState(null, "", address);
-    }
-    this.#route();
-  }
-
   /** Records a move within the view, unless the user has just followed a link. */
   replaceAddress(address) {
     if (address !== this.#address && location.hash === this.#address) {

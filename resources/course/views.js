@@ -3,6 +3,8 @@
 // the view needs another frame.
 "use strict";
 
+/** The settings of the free lab and of an experiment, until the student changes them. */
+const DEFAULT_SETTINGS = { protocol: 0, values: {} };
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 function byId(id) {
@@ -112,6 +114,9 @@ class PlayerView {
   #transform = null;
   /** The listed actions, as JSON. */
   #actions = "";
+  #settings = DEFAULT_SETTINGS;
+  /** The target of the latest click that was not ignored. */
+  #clicked = null;
 
   constructor(course) {
     this.#course = course;
@@ -127,12 +132,17 @@ class PlayerView {
       }
     };
     byId("choices").onclick = runWithIndex("choose");
-    byId("act").onclick = () => course.run("act", { index: byId("actions").selectedIndex });
+    byId("actions").onchange = () => course.update();
+    byId("act").onclick = () => this.#applyAction();
     byId("node").onchange = runWithIndex("select");
     byId("play").onclick = () => course.run("play", { isPlaying: !this.#state.isPlaying });
     byId("speed").onchange = ({ target }) => course.run("speed", { value: Number(target.value) });
     byId("picture").onclick = (event) => this.#selectNode(event);
-    byId("lab-parameters").onclick = () => course.parameters.edit(() => course.navigate("#lab"));
+    byId("lab-parameters").onclick = () => course.parameters.edit({ settings: this.#settings }, (settings) => {
+      this.#settings = settings;
+      this.openLab();
+    });
+    this.root.addEventListener("click", (event) => this.#filterClick(event), { capture: true });
     document.addEventListener("keydown", (event) => this.#handleKey(event));
   }
 
@@ -154,13 +164,14 @@ class PlayerView {
   }
 
   openLab() {
-    this.#course.request("openLab", { settings: this.#course.parameters.settings });
+    this.#course.request("openLab", { settings: this.#settings });
     this.#open(this.#course.contents.texts.freeLab, null);
   }
 
   #open(title, lesson) {
     byId("lab-parameters").hidden = lesson !== null;
-    byId("leave-lab").hidden = lesson === null;
+    byId("lab-lesson").hidden = lesson === null;
+    byId("back-to-lesson").hidden = !lesson?.stepCount;
     this.#lesson = lesson;
     this.#state = null;
     setText(byId("title"), title);
@@ -209,18 +220,47 @@ class PlayerView {
     byId("feedback").className = tone;
   }
 
-  #showLabControls({ nodes, actions }) {
+  #showLabControls({ nodes, actions, canUndo }) {
     setItems(byId("node"), "option", nodes);
     setValue(byId("node"), nodes.findIndex((node) => node.isSelected));
-    // Replacing equal options would reset the choice.
+    const list = byId("actions");
+    // Replacing equal options would close the open list.
     if (this.#actions !== JSON.stringify(actions)) {
       this.#actions = JSON.stringify(actions);
-      byId("actions").replaceChildren(...actions.flatMap(({ title, texts }) => {
+      const chosen = list.value;
+      list.replaceChildren(new Option(this.#course.contents.texts.chooseAction, ""));
+      list.append(...actions.flatMap(({ title, texts }) => {
         const options = texts.map((text) => new Option(text));
         return title ? makeElement("optgroup", { label: title }, ...options) : options;
       }));
+      list.value = chosen;
+      list.selectedIndex = Math.max(list.selectedIndex, 0);
     }
+    byId("act").disabled = !list.value;
+    byId("undo").disabled = !canUndo;
     byId("lesson-progress").value = 0;
+  }
+
+  /** Clears the choice, so that each action needs a choice of its own. */
+  #applyAction() {
+    const list = byId("actions");
+    const index = list.selectedIndex - 1;
+    list.selectedIndex = 0;
+    list.focus();
+    this.#course.run("act", { index });
+  }
+
+  /**
+   * Ignores the second half of a double click if the first half has put another control under the
+   * pointer, as "Next lesson" replaces the last "Continue".
+   */
+  #filterClick(event) {
+    if (event.detail > 1 && event.target !== this.#clicked) {
+      event.preventDefault();
+      event.stopPropagation();
+    } else {
+      this.#clicked = event.target;
+    }
   }
 
   #showLessonControls({ mode, stepIndex, isComplete, prompt }) {
@@ -240,12 +280,12 @@ class PlayerView {
     byId("next-lesson").classList.toggle("primary", isComplete);
   }
 
-  #saveProgress({ mode, stepIndex, isComplete }) {
+  #saveProgress({ mode, stepIndex, isDone }) {
     const { contents, progress } = this.#course;
     const number = contents.lessons.indexOf(this.#lesson) + 1;
     const address = `#${number}.${mode === "steps" ? stepIndex + 1 : "exercise"}`;
     this.#course.replaceAddress(address);
-    if (isComplete) {
+    if (isDone) {
       const next = byId("next-lesson").hash;
       progress.markDone(this.#lesson.id);
       progress.address = next === "#contents" ? address : next;
@@ -305,14 +345,16 @@ class PlayerView {
 class ExperimentView {
   root = byId("experiment");
   #course;
-  /** "running", "finished" or "canceled". */
-  #phase = "canceled";
+  #index = 0;
+  #settings = DEFAULT_SETTINGS;
+  /** "ready", "running", "finished" or "canceled". */
+  #phase = "ready";
 
   constructor(course) {
     this.#course = course;
-    const restart = () => course.navigate(location.hash);
-    byId("run").onclick = restart;
-    byId("experiment-parameters").onclick = () => course.parameters.edit(restart);
+    byId("run").onclick = () => this.#run(this.#settings);
+    byId("experiment-parameters").onclick = () => course.parameters.edit(
+      { settings: this.#settings, experiment: this.#index }, (settings) => this.#run(settings));
     byId("cancel").onclick = () => {
       this.#phase = "canceled";
       course.update();
@@ -320,10 +362,11 @@ class ExperimentView {
     };
   }
 
+  /** Shows the assignment with the default settings, and leaves time to predict the result. */
   open(index) {
     const { id, title, method, assignment, parameter, result } = this.#course.contents.experiments[index];
-    this.#course.request("startExperiment", { index, settings: this.#course.parameters.settings });
-    this.#phase = "running";
+    this.#index = index;
+    this.#reset(DEFAULT_SETTINGS, "ready");
     setText(byId("experiment-title"), title);
     setText(byId("method"), method);
     setText(byId("assignment"), assignment);
@@ -331,6 +374,18 @@ class ExperimentView {
     setText(byId("parameter"), parameter);
     byId("export").download = `${id}.csv`;
     this.#course.show(this, title);
+    byId("experiment-title").focus();
+  }
+
+  #reset(settings, phase) {
+    this.#course.request("startExperiment", { index: this.#index, settings });
+    this.#settings = settings;
+    this.#phase = phase;
+  }
+
+  #run(settings) {
+    this.#reset(settings, "running");
+    this.#course.update();
     byId("experiment-title").focus();
   }
 
@@ -343,41 +398,39 @@ class ExperimentView {
       }
     }
     const state = this.#course.request("drawExperiment", measureCanvas(byId("plot")));
-    const isCanceled = this.#phase === "canceled";
+    const statuses = { ready: "", canceled: this.#course.contents.texts.canceled };
     setText(byId("fixed-parameters"), state.parameters);
-    setText(byId("experiment-status"), isCanceled ? this.#course.contents.texts.canceled : state.status);
+    setText(byId("experiment-status"), statuses[this.#phase] ?? state.status);
     byId("experiment-progress").value = state.progress;
     byId("rows").replaceChildren(...state.rows.map(
       (cells) => makeElement("tr", {}, ...cells.map((cell) => makeElement("td", {}, cell)))));
     byId("export").href = `data:text/csv,${encodeURIComponent(state.csv)}`;
     byId("export").hidden = this.#phase !== "finished";
     byId("cancel").hidden = this.#phase !== "running";
-    byId("run").hidden = !isCanceled;
+    byId("run").hidden = this.#phase === "running" || this.#phase === "finished";
     drawPicture(byId("plot"), state.picture);
     return this.#phase === "running";
   }
 }
 
-/** Edits the settings that the free lab and the experiments share. */
+/** Edits the settings of the free lab or of an experiment. */
 class ParameterDialog {
-  static #DEFAULTS = { protocol: 0, values: {} };
-  settings = ParameterDialog.#DEFAULTS;
   #course;
+  /** The index of the experiment, or undefined for the free lab. */
+  #experiment;
 
   constructor(course) {
     this.#course = course;
     setItems(byId("protocols"), "option", course.contents.protocols.map((text) => ({ text })));
     byId("protocols").onchange = () => this.#fill(this.#read());
-    byId("defaults").onclick = () => this.#fill(ParameterDialog.#DEFAULTS);
+    byId("defaults").onclick = () => this.#fill(DEFAULT_SETTINGS);
     byId("close").onclick = () => this.close();
   }
 
-  edit(onApplied) {
-    this.#fill(this.settings);
-    byId("parameter-form").onsubmit = () => {
-      this.settings = this.#read();
-      onApplied();
-    };
+  edit({ settings, experiment }, onApplied) {
+    this.#experiment = experiment;
+    this.#fill(settings);
+    byId("parameter-form").onsubmit = () => onApplied(this.#read());
     byId("parameters").showModal();
   }
 
@@ -385,13 +438,9 @@ class ParameterDialog {
     byId("parameters").close();
   }
 
-  /**
-   * Omits the disabled fields, which the browser does not validate, and those with their default,
-   * which can depend on the protocol.
-   */
+  /** Omits the disabled fields, which the browser does not validate. */
   #read() {
-    const form = byId("parameter-form");
-    const fields = [...new FormData(form)].filter(([key, value]) => value !== form.elements[key].placeholder);
+    const fields = [...new FormData(byId("parameter-form"))];
     return {
       protocol: Number(byId("protocols").value),
       values: Object.fromEntries(fields.map(([key, value]) => [key, Number(value)])),
@@ -401,7 +450,8 @@ class ParameterDialog {
   #fill(settings) {
     setValue(byId("protocols"), settings.protocol);
     byId("fields").replaceChildren();
-    for (const field of this.#course.request("listParameters", { settings }).parameters) {
+    const { parameters } = this.#course.request("listParameters", { settings, experiment: this.#experiment });
+    for (const field of parameters) {
       const input = makeElement("input", {
         type: "number",
         required: true,

@@ -1,10 +1,9 @@
-"""Uses the course in Chromium: course_test.py COURSE_FOLDER BINARY_FOLDER [TEST ...].
+"""Uses the course in Chromium and Firefox: course_test.py COURSE_FOLDER BINARY_FOLDER [TEST ...].
 
-The browser has no network. The native programs supply the expected hashes and results."""
+The browsers have no network. The native programs supply the expected hashes and results."""
 
 import json
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,10 +12,11 @@ import unittest
 from pathlib import Path
 
 from selenium import webdriver
-from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select, WebDriverWait
+
+from browsers import Browser, Chromium, Firefox
 
 ROOT = Path(__file__).resolve().parents[2]
 LESSONS = sorted(ROOT.glob("resources/demos/*.demo"))
@@ -32,13 +32,68 @@ for (let frame = 0; frame < 10 * arguments[0] && !byId("result").textContent; ++
 }
 """
 DESCRIBE_STEP = """
-const forward = byId("forward").getBoundingClientRect();
-return {
-  address: location.hash,
-  caption: byId("caption").textContent,
-  overflows: document.documentElement.scrollWidth > screen.width,
-  canContinue: forward.top >= 0 && forward.bottom <= innerHeight,
+return {address: location.hash, caption: byId("caption").textContent};
+"""
+# Visits each step, answer, hint and result of all lessons, and lists what a student cannot read or
+# reach without scrolling. The argument is the minimum font size of the picture's labels.
+FIND_LAYOUT_PROBLEMS = """
+const problems = [];
+const check = (state) => {
+  course.update();
+  const report = (text) => problems.push(`${location.hash} ${state}: ${text}`);
+  const parts = "#caption, #result, #detail, #player button, #player select, #player a";
+  for (const part of document.querySelectorAll(parts)) {
+    for (const {left, right, top, bottom, width, height} of part.getClientRects()) {
+      const isInView = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
+      const isUncovered = part.contains(document.elementFromPoint((left + right) / 2, bottom - 4));
+      if (width > 0 && height > 0 && !(isInView && isUncovered)) {
+        report(`"${part.textContent}" is hidden`);
+      }
+    }
+  }
+  const size = measureCanvas(byId("picture"));
+  const {width, height, shapes} = course.request("draw", size).picture;
+  const labels = shapes.filter(({type}) => type === "text");
+  const scale = Math.min(size.width / width, size.height / height);
+  const usualSize = 17;
+  if (scale * usualSize < arguments[0]) {
+    report(`the labels have ${(scale * usualSize).toFixed(1)} pixels`);
+  }
+  for (const [index, {text, rect: [x, y, w, h]}] of labels.entries()) {
+    const covered = labels.slice(0, index).find(
+      ({rect: [left, top, wide, high]}) => x < left + wide && left < x + w && y < top + high && top < y + h);
+    if (covered && state === "step") {
+      report(`"${text}" covers "${covered.text}"`);
+    }
+  }
 };
+const choose = () => byId("choices").firstChild.click();
+for (const [index, {stepCount}] of course.contents.lessons.entries()) {
+  location.hash = `#${index + 1}.1`;
+  dispatchEvent(new Event("hashchange"));
+  for (let step = 0; step < stepCount; ++step) {
+    check("step");
+    if (byId("choices").firstChild) {
+      choose();
+      check("answer");
+    }
+    course.run("forward");
+  }
+  check("task");
+  if (byId("choices").firstChild) {
+    course.run("hint");
+    check("hint");
+    course.run("solution");
+    course.run("speed", {value: 20});
+    for (let frame = 0; frame < 100 && !byId("result").textContent; ++frame) {
+      course.update(100);
+    }
+    check("result");
+  }
+  course.run("explore");
+  check("lab");
+}
+return problems;
 """
 # Counts the pixels of the picture that have a color of the current theme.
 COUNT_PIXELS = """
@@ -72,33 +127,32 @@ def run_native_experiment(index, settings):
         return request("drawExperiment")["csv"]
 
 
-class Course(unittest.TestCase):
+class CourseTests:
+    """The tests for each browser."""
+
+    browser_type: type[Browser]
+
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
-        options = webdriver.ChromeOptions()
-        for argument in ("--headless", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu",
-                         "--host-resolver-rules=MAP * ~NOTFOUND", "--proxy-server=127.0.0.1:9"):
-            options.add_argument(argument)
-        options.add_experimental_option("prefs", {"download.default_directory": folder.name})
-        self.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")),
-                                        options=options)
-        self.addCleanup(self.browser.quit)
+        self.start_browser("light")
+
+    def start_browser(self, theme: str) -> None:
+        self.control = self.browser_type(self.folder, theme)
+        self.addCleanup(self.control.close)
+        self.browser = self.control.driver
         self.browser.set_script_timeout(300)
 
     def tearDown(self):
-        self.assertEqual([line for line in self.browser.get_log("browser")
-                          if line["level"] == "SEVERE"], [])
+        self.assertEqual(self.control.read_errors(), [])
 
     def inject(self, source):
-        self.browser.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": source})
+        self.control.inject(source)
 
     def open(self, address="", language="en", screen=DESKTOP, folder=COURSE):
-        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
-            "width": screen[0], "height": screen[1], "screenWidth": screen[0],
-            "screenHeight": screen[1], "deviceScaleFactor": 1, "mobile": screen == PHONE})
         self.browser.get("about:blank")
+        self.control.set_screen(*screen)
         self.browser.get((folder / f"swimscope-course-{language}.html").as_uri() + address)
         self.wait(lambda: not self.find_all("#loading"))
 
@@ -126,6 +180,10 @@ class Course(unittest.TestCase):
             self.find(f"[name={key}]").send_keys(value)
         self.find("#apply").click()
 
+    def act(self, action: str) -> None:
+        Select(self.find("#actions")).select_by_visible_text(action)
+        self.find("#act").click()
+
     def walk(self, language, screen, advance):
         separator = "(?: .*?)? : " if language == "en" else r"\[zh_CN\] "
         self.inject(MANUAL_FRAMES)
@@ -136,13 +194,12 @@ class Course(unittest.TestCase):
             steps = find_lines(path, f"(caption|question){separator}(.*)")
             for step, (kind, text) in enumerate(steps, 1):
                 self.assertEqual(self.browser.execute_script(DESCRIBE_STEP), {
-                    "address": f"#{lesson}.{step}", "caption": text, "overflows": False,
-                    "canContinue": True})
+                    "address": f"#{lesson}.{step}", "caption": text})
                 if kind == "question":
                     self.find("#choices button").click()
                     self.assertTrue(self.find("#result").text)
                 advance()
-            self.find("#next-lesson").click()
+            self.find("#next-lesson").send_keys(Keys.ENTER)
         self.wait(self.find("#start").is_displayed)
 
     def test_all_steps_with_the_keyboard(self):
@@ -150,6 +207,15 @@ class Course(unittest.TestCase):
 
     def test_all_steps_on_a_phone_in_chinese(self):
         self.walk("zh_CN", PHONE, lambda: self.find("#forward").click())
+
+    def test_text_and_controls_fit_on_small_screens(self):
+        self.inject(MANUAL_FRAMES)
+        for screen in ((844, 340), (390, 720), (360, 640), (1280, 560)):
+            for language in ("en", "zh_CN"):
+                with self.subTest(screen=screen, language=language):
+                    self.open("", language, screen)
+                    problems = self.browser.execute_script(FIND_LAYOUT_PROBLEMS, 10)
+                    self.assertFalse(problems, "\n".join(problems))
 
     def test_each_exercise_rejects_a_wrong_answer_and_accepts_its_solution(self):
         self.inject(MANUAL_FRAMES)
@@ -160,7 +226,25 @@ class Course(unittest.TestCase):
                 if find_lines(path, "task .*"):
                     self.solve(path)
         self.open()
-        self.assertEqual(len(self.find_all("li.done")), len(LESSONS))
+        exercises = [path for path in LESSONS if find_lines(path, "task .*")]
+        self.assertEqual(len(self.find_all("li.done")), len(exercises))
+
+    def test_a_played_solution_does_not_complete_a_lesson(self):
+        self.inject(MANUAL_FRAMES)
+        self.open("#9.exercise")
+        self.find("#solution").click()
+        self.play()
+        self.assertEqual(self.find("#result").text, "Solution")
+        self.open()
+        self.assertEqual(self.find_all("li.done"), [])
+
+    def test_double_click_on_the_last_continue_keeps_the_exercise(self):
+        self.inject(MANUAL_FRAMES)
+        for screen in (DESKTOP, PHONE):
+            self.open("#4.exercise", screen=screen)
+            self.press(Keys.PAGE_UP)
+            webdriver.ActionChains(self.browser).double_click(self.find("#forward")).perform()
+            self.assertEqual(self.browser.execute_script(DESCRIBE_STEP)["address"], "#4.exercise")
 
     def solve(self, path):
         offers = find_lines(path, r"(?:offer|wrong after \S+) (.*)")
@@ -197,8 +281,10 @@ class Course(unittest.TestCase):
             self.assertEqual(int(actual), int(json.loads(output)["hash"], 16), path.name)
 
     def test_exported_experiments_equal_the_native_build(self):
-        varied = {"nodes": 23, "seed": 4711, "indirectChecks": 1, "probeInterval": 1350}
         for index, name in enumerate(("spread-time", "false-positives", "detection-time")):
+            varied = {"seed": 4711, "indirectChecks": 1, "probeInterval": 1350}
+            if name != "spread-time":
+                varied["nodes"] = 13
             for settings in ({"protocol": 0, "values": {}}, {"protocol": 2, "values": varied}):
                 self.open(f"#{name}")
                 self.set_parameters("#experiment-parameters", **settings)
@@ -211,12 +297,23 @@ class Course(unittest.TestCase):
                 self.assertEqual(download.read_text(), run_native_experiment(index, settings))
                 download.unlink()
 
+    def test_experiment_waits_with_its_own_parameters(self):
+        self.open("#lab")
+        self.set_parameters("#lab-parameters", 2, {"retransmitMult": 3})
+        self.browser.execute_script("location.hash = '#spread-time'")
+        self.wait(self.find("#run").is_displayed)
+        self.assertRegex(self.find("#fixed-parameters").text, "^SWIM subset.*RetransmitMult: 10$")
+        self.assertEqual(self.find("#experiment-progress").get_attribute("value"), "0")
+        self.find("#experiment-parameters").click()
+        self.assertEqual(self.find_all("[name=nodes]"), [])
+
     def test_experiment_of_a_lesson_can_be_canceled(self):
         # With this clock, a frame has time for only one request.
         self.inject(MANUAL_FRAMES + "let fakeTime = 0; performance.now = () => fakeTime += 40;")
         self.open("#7.exercise")
         self.find("#lesson-experiment").click()
-        self.wait(self.find("#cancel").is_displayed)
+        self.wait(self.find("#run").is_displayed)
+        self.find("#run").click()
         self.find("#cancel").click()
         progress = self.find("#experiment-progress").get_attribute("value")
         self.play(5)
@@ -224,24 +321,40 @@ class Course(unittest.TestCase):
         self.assertFalse(self.find("#export").is_displayed())
 
     def test_free_lab_draws_a_crash_in_both_themes(self):
-        self.inject(MANUAL_FRAMES)
         for theme in ("light", "dark"):
-            self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {
-                "features": [{"name": "prefers-color-scheme", "value": theme}]})
+            if theme == "dark":
+                self.assertEqual(self.control.read_errors(), [])
+                self.start_browser(theme)
+            self.inject(MANUAL_FRAMES)
             self.open("#lab")
+            self.assertEqual(self.browser.execute_script(
+                "return matchMedia('(prefers-color-scheme: dark)').matches"), theme == "dark")
             self.set_parameters("#lab-parameters", 1, {"nodes": 13})
             self.assertEqual(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 0)
             Select(self.find("#node")).select_by_visible_text("n11")
-            self.find("#act").click()
+            self.act("Kill n11")
             self.assertIn("n11 crashes", self.find("#caption").text)
             self.assertGreater(self.browser.execute_script(COUNT_PIXELS, "--dead-tint"), 100)
             Select(self.find("#speed")).select_by_value("5")
             self.play(4)
             self.assertIn("dead in 12 of 12 lists", self.find("#picture").accessible_name)
 
-    def test_free_lab_of_a_lesson_leads_to_the_next_lesson(self):
+    def test_each_action_needs_a_choice_and_can_be_undone(self):
+        self.inject(MANUAL_FRAMES)
+        self.open("#lab")
+        self.assertFalse(self.find("#undo").is_enabled())
+        self.act("Broadcast “hi 1” from n1")
+        self.assertFalse(self.find("#act").is_enabled())
+        self.act("Kill n1")
+        self.assertIn("crashed", self.find("#picture").accessible_name)
+        self.find("#undo").click()
+        self.assertNotIn("crashed", self.find("#picture").accessible_name)
+
+    def test_free_lab_of_a_lesson_leads_back_and_to_the_next_lesson(self):
         self.open("#16.exercise")
-        self.find("#explore").click()
+        self.find("#explore").send_keys(Keys.ENTER)
+        self.find("#back-to-lesson").send_keys(Keys.ENTER)
+        self.find("#explore").send_keys(Keys.ENTER)
         self.assertFalse(self.find("#lab-parameters").is_displayed())
         self.find("#leave-lab").click()
         self.wait(lambda: self.find("#title").text.startswith("17."))
@@ -249,6 +362,7 @@ class Course(unittest.TestCase):
     def test_progress_lasts_for_the_visit_without_storage(self):
         self.inject("Object.defineProperty(window, 'localStorage', {get() { throw Error(); }});")
         self.open("#1.exercise")
+        self.press(Keys.ARROW_LEFT, Keys.ARROW_RIGHT)
         self.find("#player header a").click()
         self.wait(lambda: self.find_all("li.done"))
 
@@ -287,6 +401,14 @@ class Course(unittest.TestCase):
             });""", lessons)
         self.assertTrue(errors)
         self.assertEqual([text for text in errors if not text.startswith("Cannot open lesson")], [])
+
+
+class InChromium(CourseTests, unittest.TestCase):
+    browser_type = Chromium
+
+
+class InFirefox(CourseTests, unittest.TestCase):
+    browser_type = Firefox
 
 
 if __name__ == "__main__":

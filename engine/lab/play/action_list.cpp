@@ -120,12 +120,10 @@ std::vector<ActionGroup> listActions(const Playback& playback) {
         packet && packet->serial != 0) {
         return {ActionGroup{{}, {sim::DropPacket{packet->serial}}}};
     }
-    std::vector<ActionGroup> groups;
-    if (selection.node != kNoHost) {
-        groups = NodeActionLister(playback, selection.node).list();
+    if (selection.node == kNoHost) {
+        return {};
     }
-    groups.push_back({{}, {sim::AddHost{}, sim::Heal{}}});
-    return groups;
+    return NodeActionLister(playback, selection.node).list();
 }
 
 }  // namespace swimscope::lab

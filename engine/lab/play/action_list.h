@@ -14,8 +14,8 @@ struct ActionGroup {
     std::vector<sim::Fault> actions;
 };
 
-/// Returns the actions on the selected packet, or else those on the selected node and on the
-/// cluster. The desktop and the browser both offer this list.
+/// Returns the actions on the selected packet, or else those on the selected node. Returns none
+/// without a selection. The desktop and the browser both offer this list.
 std::vector<ActionGroup> listActions(const Playback& playback);
 
 }  // namespace swimscope::lab

@@ -92,6 +92,8 @@ FreeLabBar::FreeLabBar(PlayerDriver& driver, QWidget* parent) : QFrame(parent), 
     QPushButton* heal = addButton("labHeal", SceneLabels::nameAction(sim::Heal{}, {}));
     heal->setToolTip(tr("Repair all links, and resume all slow and suspended nodes"));
     m_undo = addButton("labUndo", tr("Undo"));
+    m_back = addButton("labBackToLesson", tr("Back to lesson"));
+    m_back->hide();
     QPushButton* experiments = addButton("labExperiments", tr("Experiments"));
     experiments->setMenu(makeExperimentMenu());
     m_slider = new TimeSlider(
@@ -102,13 +104,15 @@ FreeLabBar::FreeLabBar(PlayerDriver& driver, QWidget* parent) : QFrame(parent), 
         return SceneLabels::formatSeconds(SliderTime(value), value % 1000 == 0 ? 0 : 1);
     });
     m_buttonRow = makeRowLayout(
-        nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, experiments}, {.spacing = 8});
+        nullptr, {m_actions, add, heal, m_undo, {m_captionTime, 1}, m_back, experiments},
+        {.spacing = 8});
     makeColumnLayout(this, {m_caption, m_buttonRow, m_slider},
                      {.margins = {16, 8, 16, 4}, .spacing = 4});
 
     connect(add, &QPushButton::clicked, this, [this] { m_driver.apply(sim::AddHost{}); });
     connect(heal, &QPushButton::clicked, this, [this] { m_driver.apply(sim::Heal{}); });
     connect(m_undo, &QPushButton::clicked, this, [this] { m_driver.playback().undo(); });
+    connect(m_back, &QPushButton::clicked, this, [this] { m_driver.player().goBack(); });
     connect(new QShortcut(QKeySequence::Undo, m_undo), &QShortcut::activated, m_undo,
             &QPushButton::click);
     connectSlider();
@@ -152,7 +156,9 @@ void FreeLabBar::connectSlider() {
 }
 
 void FreeLabBar::showMenu(const QPoint& position) {
-    m_menu->popup(position);
+    if (m_actions->isEnabled()) {
+        m_menu->popup(position);
+    }
 }
 
 void FreeLabBar::setCaptionLineHeight(int pixels) {
@@ -182,6 +188,9 @@ void FreeLabBar::refresh() {
                                    .nameOf(selection.node));
     m_actions->setText(node.isEmpty() || selection.packet != 0 ? tr("Actions")
                                                                : tr("Actions on %1").arg(node));
+    const bool hasSelection = selection != lab::SceneSelection();
+    setDisabledReason(*m_actions, reasonIf(!hasSelection, tr("Select a node first")));
+    m_back->setVisible(prompt.canGoBack);
     setDisabledReason(*m_undo, reasonIf(run.appliedActions().empty(), tr("No action to undo")));
 
     // The range grows in steps, so that the labels do not move in every frame.

@@ -42,6 +42,7 @@ private:
     ActionMenu* m_menu;
     QPushButton* m_actions;
     QPushButton* m_undo;
+    QPushButton* m_back;
     TimeSlider* m_slider;
 };
 

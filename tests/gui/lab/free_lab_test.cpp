@@ -350,6 +350,22 @@ private Q_SLOTS:
         QVERIFY(readExperiment([this] { m_lab->click("exerciseExperiment"); }).contains("128: "));
     }
 
+    void menuDoesNotRepeatTheButtons() {
+        for (const char* name : {"labAdd", "labHeal"}) {
+            QVERIFY(!m_lab->act(m_lab->find<QPushButton>(name).text()));
+        }
+        m_lab->workspace().player().select({});
+        QVERIFY(!m_lab->find<QPushButton>("labActions").isEnabled());
+    }
+
+    void onlyTheLabOfALessonLeadsBackToIt() {
+        QVERIFY(!m_lab->find<QPushButton>("labBackToLesson").isVisible());
+        QCOMPARE(m_lab->window.openLesson(3), QString());
+        m_lab->workspace().player().showFreeLab();
+        m_lab->click("labBackToLesson");
+        QVERIFY(m_lab->text("lessonCaption").startsWith("Exercise: "));
+    }
+
     void actionsAppearInThePicture_data() {
         QTest::addColumn<QString>("action");
         QTest::addColumn<QString>("label");
