@@ -22,13 +22,14 @@ set(realtime_suites
   capture.PcapFifo capture.PcapPipe
   cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
   library.Channel library.Cluster
-  net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SocketsTest net.TcpChannelTest
-  net.TcpStreamTest net.UdpChannelTest
+  net.DriverTest net.Loop net.PortHolder net.ResolverTest net.SharedClock net.SocketsTest
+  net.TcpChannelTest net.TcpStreamTest net.UdpChannelTest
   platform.ChildProcess platform.Descriptor platform.File platform.Network platform.Process
   platform.UnixSocket platform.WakeupEvent
   recording.Store
   service.HttpServerTest
-  session.AttachedSession session.Commands session.DemoClusterTest session.FallbackPingResponder
+  session.AttachedSession session.Commands session.DemoClusterTest session.DemoPlayerTest
+  session.FallbackPingResponder
   session.JoinSession session.KeyReloadTest session.LiveDriverTest
   session.LiveSession session.ObserveSession session.ObservingEngine session.RemoteSession
   session.SerfCommands session.SessionTraffic session.StreamFollower)

@@ -1,11 +1,13 @@
 #include "engine/net/driver.h"
 
+#include <map>
 #include <utility>
 #include <vector>
 
 #include "engine/net/bound_socket.h"
 #include "engine/net/limits.h"
 #include "engine/net/resolver.h"
+#include "engine/net/shared_clock.h"
 #include "engine/net/tcp_channel.h"
 #include "engine/net/timer_set.h"
 #include "engine/net/udp_channel.h"
@@ -36,6 +38,9 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
           tcpChannel(eventLoop, takeAcceptors(*sockets), *this) {
         for (BoundSocket& bound : sockets->boundSockets()) {
             withScopeId(bound.local);
+            if (SharedClock* clock = loop.clock()) {
+                clock->addUdpPort(bound.local.port);
+            }
             udpChannels.push_back(std::make_unique<UdpChannel>(loop, std::move(bound.udp), *this));
         }
     }
@@ -79,6 +84,8 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
     /// Packets are sent through the first channel that can reach the destination.
     std::vector<std::unique_ptr<UdpChannel>> udpChannels;
     TcpChannel tcpChannel;
+    /// With a shared clock, the source ports of the inbound streams that have sent no data yet.
+    std::map<io::ExchangeId, std::uint16_t> silentStreams;
     std::uint32_t lastScopeId = 0;
     std::vector<io::Action> actions;
     bool draining = false;
@@ -88,6 +95,9 @@ struct Driver::Impl final : UdpChannel::Owner, TcpChannel::Owner {
 
 void Driver::Impl::onDatagram(base::Instant now, const base::Endpoint& from,
                               base::BytesView bytes) {
+    if (SharedClock* clock = loop.clock()) {
+        clock->recordPacket(from.port);
+    }
     machine.datagram(now, withScopeId(from), bytes);
     // Do not re-arm the timer for each packet. onDatagramBatchEnd() does that once after the last
     // packet of the batch.
@@ -105,12 +115,19 @@ void Driver::Impl::onStreamOpened(io::ExchangeId id) {
 
 void Driver::Impl::onStreamAccepted(io::ExchangeId id, const base::Endpoint& from) {
     const base::Instant now = loop.now();
+    // The dialing thread may not have registered its port yet, but does so before it sends.
+    if (loop.clock()) {
+        silentStreams[id] = from.port;
+    }
     machine.streamAccepted(now, id, withScopeId(from));
     finishInput(now);
 }
 
 void Driver::Impl::onStreamData(io::ExchangeId id, base::BytesView bytes) {
     const base::Instant now = loop.now();
+    if (const auto silent = silentStreams.extract(id)) {
+        loop.clock()->recordRequest(silent.mapped());
+    }
     machine.streamData(now, id, bytes);
     finishInput(now);
 }
@@ -123,12 +140,14 @@ void Driver::Impl::onStreamPaused(io::ExchangeId id) {
 
 void Driver::Impl::onStreamEnded(io::ExchangeId id) {
     const base::Instant now = loop.now();
+    silentStreams.erase(id);
     machine.streamEnded(now, id);
     finishInput(now);
 }
 
 void Driver::Impl::onStreamFailed(io::ExchangeId id, const io::NetworkError& error) {
     const base::Instant now = loop.now();
+    silentStreams.erase(id);
     machine.streamFailed(now, id, error);
     finishInput(now);
 }
@@ -188,9 +207,13 @@ void Driver::Impl::perform(base::Instant now, io::Action& action) {
         send(now, *datagram);
     } else if (auto* open = std::get_if<io::OpenStream>(&action)) {
         tcpChannel.open(open->id, withScopeId(open->to), open->timeout);
+        if (SharedClock* clock = loop.clock()) {
+            clock->addTcpPort(tcpChannel.findLocalAddress(open->id).port);
+        }
     } else if (auto* bytes = std::get_if<io::SendOnStream>(&action)) {
         tcpChannel.send(bytes->id, std::move(bytes->bytes));
     } else if (auto* close = std::get_if<io::CloseStream>(&action)) {
+        silentStreams.erase(close->id);
         tcpChannel.close(close->id);
     } else if (auto* request = std::get_if<io::Resolve>(&action)) {
         resolve(*request);

@@ -1,5 +1,6 @@
 #include "engine/net/loop.h"
 
+#include <set>
 #include <utility>
 
 #include <asio/executor_work_guard.hpp>
@@ -7,6 +8,8 @@
 #include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 
+#include "engine/net/shared_clock.h"
+#include "engine/net/timer_set.h"
 #include "engine/platform/process.h"
 
 namespace swimscope::net {
@@ -19,6 +22,8 @@ struct Loop::Impl {
         const asio::steady_timer first(context);
     }
 
+    std::shared_ptr<SharedClock> clock;
+    std::set<TimerSet*> timerSets;
     // Concurrency hint of 1: one thread runs the context, and other threads only post to it.
     asio::io_context context{1};
     asio::executor_work_guard<asio::io_context::executor_type> work =
@@ -26,9 +31,34 @@ struct Loop::Impl {
     const base::Duration start = platform::timeSinceBoot();
 };
 
-Loop::Loop() : m_impl(std::make_unique<Impl>()) {}
+Loop::Loop() : Loop(nullptr) {}
 
-Loop::~Loop() = default;
+Loop::Loop(std::shared_ptr<SharedClock> clock) : m_impl(std::make_unique<Impl>()) {
+    m_impl->clock = std::move(clock);
+    if (m_impl->clock) {
+        m_impl->clock->addListener(this, [this] {
+            post([this] {
+                for (TimerSet* timers : m_impl->timerSets) {
+                    timers->reschedule();
+                }
+            });
+        });
+    }
+}
+
+Loop::~Loop() {
+    if (m_impl->clock) {
+        m_impl->clock->removeListener(this);
+    }
+}
+
+void Loop::addTimers(TimerSet& timers) {
+    m_impl->timerSets.insert(&timers);
+}
+
+void Loop::removeTimers(TimerSet& timers) {
+    m_impl->timerSets.erase(&timers);
+}
 
 void Loop::run() {
     m_impl->context.run();
@@ -58,7 +88,21 @@ void Loop::after(base::Duration delay, std::function<void()> work) {
 }
 
 base::Instant Loop::now() const {
+    if (m_impl->clock) {
+        return m_impl->clock->now();
+    }
     return base::Instant(platform::timeSinceBoot() - m_impl->start);
+}
+
+base::WallTime Loop::wallTime() const {
+    if (m_impl->clock) {
+        return m_impl->clock->wallTime();
+    }
+    return std::chrono::system_clock::now();
+}
+
+SharedClock* Loop::clock() const {
+    return m_impl->clock.get();
 }
 
 asio::io_context& Loop::context() {
