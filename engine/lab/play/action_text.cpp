@@ -38,7 +38,7 @@ struct ActionNamer {
         return base::phrase("Restart {0}", name(fault.host));
     }
     base::Phrase operator()(const sim::Pause& fault) const {
-        return base::phrase("Suspend {0}", name(fault.host));
+        return base::phrase("Freeze {0}", name(fault.host));
     }
     base::Phrase operator()(const sim::Resume& fault) const {
         return base::phrase("Resume {0}", name(fault.host));

@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "engine/base/format.h"
+#include "engine/swim/captions.h"
 
 namespace swimscope::lab {
 
@@ -18,25 +19,16 @@ struct ActionDescriber {
 
     const std::string& name(HostId host) const { return cluster.host(host).name(); }
 
-    Phrase operator()(const sim::Kill&) const {
-        return phrase("{0} crashes without notifying any node. Only a probe can detect the crash.",
-                      subject);
-    }
-    Phrase operator()(const sim::Pause&) const {
-        return phrase("{0} is suspended. Its packets wait unread, so it sends no acks.", subject);
-    }
-    Phrase operator()(const sim::Resume&) const {
-        return phrase("{0} resumes and reads any waiting packets.", subject);
-    }
-    Phrase operator()(const sim::Restart&) const {
-        return phrase("{0} starts, and lists only itself until it has joined.", subject);
-    }
+    Phrase operator()(const sim::Kill&) const { return swim::captions::describeKill(subject); }
+    Phrase operator()(const sim::Pause&) const { return swim::captions::describeFreeze(subject); }
+    Phrase operator()(const sim::Resume&) const { return swim::captions::describeResume(subject); }
+    Phrase operator()(const sim::Restart&) const { return swim::captions::describeStart(subject); }
     Phrase operator()(const sim::AddHost&) const { return (*this)(sim::Restart{}); }
     Phrase operator()(const sim::JoinHosts&) const {
         return phrase("{0} opens a TCP connection to join.", subject);
     }
     Phrase operator()(const sim::LeaveGracefully&) const {
-        return phrase("{0} leaves gracefully. It announces the leave before it stops.", subject);
+        return swim::captions::describeLeave(subject);
     }
     Phrase operator()(const sim::Slow& fault) const {
         if (fault.delay == sim::Latency()) {
@@ -53,16 +45,11 @@ struct ActionDescriber {
     }
     Phrase operator()(const sim::RestoreLink&) const { return phrase("The link is restored."); }
     Phrase operator()(const sim::Partition&) const {
-        return phrase(
-            "The network is partitioned. No packet passes between {0} and the other side.",
-            subject);
+        return swim::captions::describePartition(subject);
     }
-    Phrase operator()(const sim::Heal&) const {
-        return phrase("All links work, and no node is slow or suspended.");
-    }
+    Phrase operator()(const sim::Heal&) const { return swim::captions::describeHeal(); }
     Phrase operator()(const sim::SetLoss& fault) const {
-        return phrase("The affected links of {0} now lose {1}% of their packets.", subject,
-                      base::formatFixed(100 * fault.probability, 0));
+        return swim::captions::describeLoss(subject, fault.probability);
     }
     Phrase operator()(const sim::SetLatency& fault) const {
         return phrase("A round trip to {0} now takes {1}. A ping times out after {2}.", subject,
@@ -78,13 +65,12 @@ struct ActionDescriber {
             return phrase("{0} sends “{1}” to each node over TCP. No node relays it.", subject,
                           base::asText(fault.bytes));
         }
-        return phrase(
-            "{0} queues the broadcast “{1}”. The application on each receiver will queue it again.",
-            subject, base::asText(fault.bytes));
+        return swim::captions::describeBroadcast(subject, base::asText(fault.bytes),
+                                                 /*isRelayed=*/true);
     }
     Phrase operator()(const sim::SendText& fault) const {
-        return phrase("{0} has the message “{1}” for {2} only. No node relays it.", subject,
-                      base::asText(fault.bytes), name(fault.to));
+        return swim::captions::describeMessage(subject, base::asText(fault.bytes),
+                                               {name(fault.to)});
     }
     template <typename Other>
     Phrase operator()(const Other&) const {
@@ -102,31 +88,15 @@ Phrase nameUpdate(const sim::Cluster& cluster, const Spread& spread) {
     if (!spread.entry) {
         return base::verbatim(spread.text);
     }
-    const std::string& name = cluster.host(spread.entry->subject).name();
-    if (spread.entry->state == swim::State::Alive) {
-        return phrase("{0}: alive", name);
-    }
-    if (spread.entry->state == swim::State::Suspect) {
-        return phrase("{0}: suspect", name);
-    }
-    if (spread.entry->state == swim::State::Dead) {
-        return phrase("{0}: dead", name);
-    }
-    return phrase("{0}: left", name);
+    return swim::captions::nameUpdate(cluster.host(spread.entry->subject).name(),
+                                      spread.entry->state);
 }
 
 Phrase describeTransmission(const sim::Cluster& cluster, const Packet& packet,
                             const Spread& spread) {
-    const std::string& from = cluster.host(packet.from).name();
-    const std::string& to = cluster.host(packet.to).name();
-    const Phrase update = nameUpdate(cluster, spread);
-    if (packet.kind == Packet::Kind::Gossip) {
-        return phrase("{0} sends “{1}” to {2} in a gossip packet, without waiting for a probe.",
-                      from, update, to);
-    }
-    return phrase(
-        "{0} piggybacks “{1}” on a probe packet to {2}. The update needs no packet of its own.",
-        from, update, to);
+    return swim::captions::describeTransmission(
+        cluster.host(packet.from).name(), nameUpdate(cluster, spread),
+        cluster.host(packet.to).name(), packet.kind != Packet::Kind::Gossip);
 }
 
 }  // namespace swimscope::lab
