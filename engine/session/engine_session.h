@@ -10,6 +10,7 @@
 #include "engine/events/feed_builder.h"
 #include "engine/events/feed_queue.h"
 #include "engine/net/loop.h"
+#include "engine/net/shared_clock.h"
 #include "engine/platform/process.h"
 #include "engine/session/host/descriptors.h"
 #include "engine/session/limits.h"
@@ -27,6 +28,7 @@ class EngineSession : public Session {
 public:
     EngineSession(Settings settings, std::function<void()> onWake)
         : m_inspectEvent(settings.context.inspectEvent),
+          m_loop(settings.context.clock),
           m_engine(m_loop, std::move(settings),
                    [this](events::EventRecord event) { publish(std::move(event)); }),
           m_queue(kFeedQueueCapacity, kFeedQueueBytes, std::move(onWake)) {
@@ -38,6 +40,9 @@ public:
             return;
         }
         m_log.logStep("stopping");
+        if (net::SharedClock* clock = m_loop.clock()) {
+            clock->setRate(1);
+        }
         m_loop.post([this] {
             m_loop.after(kExitTimeout, [this] { m_loop.stop(); });
             m_engine.finish([this] { m_loop.stop(); });

@@ -8,12 +8,14 @@
 #include <thread>
 #include <utility>
 
+#include "engine/net/shared_clock.h"
 #include "engine/platform/process.h"
 #include "engine/session/demo/demo_host.h"
 #include "engine/session/demo/demo_identity.h"
 #include "engine/session/demo/example_programs.h"
 #include "engine/session/limits.h"
 #include "engine/session/settings/settings.h"
+#include "engine/swim/captions.h"
 
 namespace swimscope::session {
 
@@ -44,13 +46,40 @@ base::Phrase describeDemoFault(const std::string& node, DemoNode::State state) {
     if (state == DemoNode::State::Frozen) {
         return base::phrase("Demo: froze {0}", node);
     }
+    if (state == DemoNode::State::Left) {
+        return base::phrase("Demo: made {0} leave", node);
+    }
     return base::phrase("Demo: added packet loss to {0}", node);
 }
 
+DemoCaption captionDemoFault(const std::string& node, DemoNode::State state) {
+    if (state == DemoNode::State::Killed) {
+        return {DemoCaption::Topic::Crash, swim::captions::describeKill(node)};
+    }
+    if (state == DemoNode::State::Frozen) {
+        return {DemoCaption::Topic::Suspicion, swim::captions::describeFreeze(node)};
+    }
+    if (state == DemoNode::State::Left) {
+        return {DemoCaption::Topic::Leave, swim::captions::describeLeave(node)};
+    }
+    return {DemoCaption::Topic::Loss, swim::captions::describeLoss(node, kDemoPacketLoss)};
+}
+
 struct DemoNetwork {
-    explicit DemoNetwork(const LiveSettings& liveSettings) : settings(liveSettings) {}
+    DemoNetwork(const LiveSettings& liveSettings, wire::Security security)
+        : settings(liveSettings),
+          player(loop, DemoHost::makeNodeOptions(settings, kDemoIdentities.front().name),
+                 std::move(security), std::bind_front(&DemoNetwork::listMembers, this)) {}
 
     base::Status startHosts();
+    /// Starts the next of kDemoIdentities, without a join.
+    base::Status addHost();
+    /// Returns the demo nodes, and at most kMaxDemoGuests live members besides them.
+    std::vector<NarratedNode> listMembers() const;
+    bool isCutOff(const DemoHost& host) const {
+        return isPartitioned && host.zone() == &kDemoZoneA;
+    }
+    void followStart(const DemoHost& host);
     DemoHost* findHost(std::string_view name) const;
     /// Joins each responsive peer directly, so that the result does not depend on gossip.
     void joinPeers(DemoHost& host) const;
@@ -79,25 +108,68 @@ struct DemoNetwork {
     }
 
     const LiveSettings settings;
-    net::Loop loop;
+    const std::shared_ptr<net::SharedClock> clock = std::make_shared<net::SharedClock>();
+    net::Loop loop{clock};
+    DemoPlayer player;
     RelayPolicy relays;
     const std::shared_ptr<PeerTraffic> traffic = std::make_shared<PeerTraffic>();
     std::vector<std::unique_ptr<DemoHost>> hosts;
     bool isPartitioned = false;
+    /// The subject of the captions after heal().
+    std::string lastImpaired = kDemoIdentities.front().name;
     std::thread thread;
 };
 
+base::Status DemoNetwork::addHost() {
+    DemoHost::Config config{kDemoIdentities[hosts.size()],
+                            settings,
+                            std::bind_front(&DemoNetwork::findLink, this),
+                            std::bind_front(&DemoNetwork::isGuest, this),
+                            relays,
+                            *traffic,
+                            player,
+                            /*sendsFirstBroadcast=*/hosts.empty()};
+    hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config)));
+    base::Status status = startOnFreePort(*hosts.back());
+    if (!status) {
+        hosts.pop_back();
+    }
+    return status;
+}
+
+std::vector<NarratedNode> DemoNetwork::listMembers() const {
+    std::vector<NarratedNode> members;
+    for (const auto& host : hosts) {
+        members.push_back({host->name(), host->address(), host->node(), /*isGuest=*/false,
+                           host->isResponsive(), isCutOff(*host)});
+    }
+    for (const auto& host : hosts) {
+        if (!host->isResponsive()) {
+            continue;
+        }
+        for (const swim::Member& member : host->node()->members()) {
+            const bool isLive =
+                member.state == swim::State::Alive || member.state == swim::State::Suspect;
+            const bool isNew = std::ranges::count(members, member.name(), &NarratedNode::name) == 0;
+            if (isLive && isNew && members.size() < hosts.size() + kMaxDemoGuests) {
+                members.push_back({.name = std::string(member.name()),
+                                   .address = member.identity->address(),
+                                   .isGuest = true,
+                                   .isCutOff = isPartitioned});
+            }
+        }
+    }
+    return members;
+}
+
+void DemoNetwork::followStart(const DemoHost& host) {
+    player.followNode(host.name(), DemoNarrator::Plot::Start,
+                      {DemoCaption::Topic::Join, swim::captions::describeStart(host.name())});
+}
+
 base::Status DemoNetwork::startHosts() {
-    for (const DemoIdentity& identity : kDemoIdentities) {
-        DemoHost::Config config{identity,
-                                settings,
-                                std::bind_front(&DemoNetwork::findLink, this),
-                                std::bind_front(&DemoNetwork::isGuest, this),
-                                relays,
-                                *traffic,
-                                /*sendsFirstBroadcast=*/hosts.empty()};
-        hosts.push_back(std::make_unique<DemoHost>(loop, std::move(config)));
-        if (base::Status status = startOnFreePort(*hosts.back()); !status) {
+    while (hosts.size() < kInitialDemoNodes) {
+        if (base::Status status = addHost(); !status) {
             return status;
         }
         joinPeers(*hosts.back());
@@ -162,8 +234,10 @@ bool DemoNetwork::isGuest(const base::Endpoint& address) const {
 
 void DemoNetwork::heal() {
     isPartitioned = false;
+    player.followNode(lastImpaired, DemoNarrator::Plot::Repair,
+                      {DemoCaption::Topic::Partition, swim::captions::describeHeal()});
     for (const auto& host : hosts) {
-        if (host->state() != DemoNode::State::Killed) {
+        if (host->state() < DemoNode::State::Killed) {
             host->setState(DemoNode::State::Running);
             // memberlist never contacts a node again after it has reaped that node.
             joinPeers(*host);
@@ -180,12 +254,21 @@ public:
     std::vector<DemoNode> nodes() const override;
     std::vector<ExampleProgram> examplePrograms() const override;
     std::shared_ptr<PeerTraffic> traffic() const override { return m_network->traffic; }
+    std::shared_ptr<net::SharedClock> clock() const override { return m_network->clock; }
+    DemoPlayback playback() const override;
+    void setPlaying(bool isPlaying) override;
+    void setSlowMotion(bool isSlowMotion) override;
+    void step() override;
+    void followMessage(DemoMessage message) override;
     bool isRelaying() const override;
     bool canStopRelaying() const override { return !usesSerfProtocol(m_network->settings.app); }
     void setRelaying(bool isEnabled) override;
     void expectDirectMessage(const std::string& node, const base::Bytes& payload) override;
     bool isPartitioned() const override;
     base::Status degrade(const std::string& name, DemoNode::State state) override;
+    base::Status resume(const std::string& name) override;
+    bool canAddNode() const override { return nodes().size() < kDemoIdentities.size(); }
+    base::Status addNode() override;
     base::Status restart(const std::string& name) override;
     void partition() override;
     void heal() override;
@@ -203,8 +286,8 @@ std::vector<DemoNode> LoopbackCluster::nodes() const {
     return m_network->call([this] {
         std::vector<DemoNode> all;
         for (const auto& host : m_network->hosts) {
-            const bool isCutOff = m_network->isPartitioned && host->zone() == &kDemoZoneA;
-            all.push_back({host->name(), host->address(), host->state(), isCutOff});
+            all.push_back(
+                {host->name(), host->address(), host->state(), m_network->isCutOff(*host)});
         }
         return all;
     });
@@ -212,6 +295,28 @@ std::vector<DemoNode> LoopbackCluster::nodes() const {
 
 std::vector<ExampleProgram> LoopbackCluster::examplePrograms() const {
     return makeExamplePrograms(m_network->settings, joinAddress());
+}
+
+DemoPlayback LoopbackCluster::playback() const {
+    return m_network->call([this] { return m_network->player.playback(); });
+}
+
+void LoopbackCluster::setPlaying(bool isPlaying) {
+    m_network->call([this, isPlaying] { m_network->player.setPlaying(isPlaying); });
+}
+
+void LoopbackCluster::setSlowMotion(bool isSlowMotion) {
+    m_network->call([this, isSlowMotion] { m_network->player.setSlowMotion(isSlowMotion); });
+}
+
+void LoopbackCluster::step() {
+    m_network->call([this] { m_network->player.step(); });
+}
+
+void LoopbackCluster::followMessage(DemoMessage message) {
+    m_network->call([&] {
+        m_network->player.followMessage(std::move(message), m_network->relays.isEnabled());
+    });
 }
 
 bool LoopbackCluster::isRelaying() const {
@@ -233,12 +338,59 @@ bool LoopbackCluster::isPartitioned() const {
 
 base::Status LoopbackCluster::degrade(const std::string& name, DemoNode::State state) {
     return m_network->changeHost(name, [this, state](DemoHost& host) -> base::Status {
-        if (state <= host.state()) {
+        const bool isLeave = state == DemoNode::State::Left;
+        if (state <= host.state() || (isLeave && !host.isResponsive())) {
             return base::Error{base::phrase(
                 "Cannot apply the fault: {0} already has the same or a worse fault", host.name())};
         }
         host.setState(state);
+        if (state < DemoNode::State::Killed) {
+            m_network->lastImpaired = host.name();
+        }
+        m_network->player.followNode(
+            host.name(), isLeave ? DemoNarrator::Plot::Leave : DemoNarrator::Plot::Fault,
+            captionDemoFault(host.name(), state));
         m_network->traffic->addNotice(describeDemoFault(host.name(), state));
+        return {};
+    });
+}
+
+base::Status LoopbackCluster::resume(const std::string& name) {
+    return m_network->changeHost(name, [this](DemoHost& host) -> base::Status {
+        if (host.state() != DemoNode::State::Frozen) {
+            return base::Error{
+                base::phrase("Cannot resume {0}: the node is not frozen", host.name())};
+        }
+        m_network->player.followNode(
+            host.name(), DemoNarrator::Plot::Repair,
+            {DemoCaption::Topic::Suspicion, swim::captions::describeResume(host.name())});
+        host.setState(DemoNode::State::Running);
+        // memberlist never contacts a node again after it has reaped that node.
+        m_network->joinPeers(host);
+        m_network->traffic->addNotice(base::phrase("Demo: resumed {0}", host.name()));
+        return {};
+    });
+}
+
+base::Status LoopbackCluster::addNode() {
+    return m_network->call([this]() -> base::Status {
+        const auto& hosts = m_network->hosts;
+        if (hosts.size() == kDemoIdentities.size()) {
+            return base::Error{
+                base::phrase("Cannot add a node: the demo is limited to {0} nodes", hosts.size())};
+        }
+        if (base::Status status = m_network->addHost(); !status) {
+            return status;
+        }
+        DemoHost& added = *hosts.back();
+        m_network->followStart(added);
+        const auto seed = std::ranges::find_if(hosts, [&](const auto& host) {
+            return host->isResponsive() && m_network->isCutOff(*host) == m_network->isCutOff(added);
+        });
+        if (seed->get() != &added) {
+            added.join({(*seed)->address().toString()});
+        }
+        m_network->traffic->addNotice(base::phrase("Demo: added {0}", added.name()));
         return {};
     });
 }
@@ -249,11 +401,9 @@ base::Status LoopbackCluster::restart(const std::string& name) {
             return base::Error{
                 base::phrase("Cannot restart {0}: the node is still running", host.name())};
         }
-        if (host.state() == DemoNode::State::Frozen) {
-            host.setState(DemoNode::State::Killed);
-        }
         base::Status status = host.start(host.address());
         if (status) {
+            m_network->followStart(host);
             m_network->joinPeers(host);
             m_network->traffic->addNotice(base::phrase("Demo: restarted {0}", host.name()));
         }
@@ -262,9 +412,20 @@ base::Status LoopbackCluster::restart(const std::string& name) {
 }
 
 void LoopbackCluster::partition() {
-    m_network->call([this] { m_network->isPartitioned = true; });
-    m_network->traffic->addNotice(
-        base::phrase("Demo: cut the links of zone {0}", std::string_view(kDemoZoneA.name)));
+    m_network->call([this] {
+        m_network->isPartitioned = true;
+        std::string& subject = m_network->lastImpaired;
+        for (const auto& host : m_network->hosts) {
+            if (host->isResponsive() && m_network->isCutOff(*host)) {
+                subject = host->name();
+            }
+        }
+        m_network->player.followNode(
+            subject, DemoNarrator::Plot::Fault,
+            {DemoCaption::Topic::Partition, swim::captions::describePartition(subject)});
+    });
+    m_network->traffic->addNotice(base::phrase("Demo: partitioned zone {0} from the rest",
+                                               std::string_view(kDemoZoneA.name)));
 }
 
 void LoopbackCluster::heal() {
@@ -276,7 +437,11 @@ void LoopbackCluster::heal() {
 
 base::Result<std::unique_ptr<DemoCluster>> DemoCluster::start(const LiveSettings& settings) {
     try {
-        auto network = std::make_unique<DemoNetwork>(settings);
+        auto security = makeSecurity(settings.keys, settings.label);
+        if (!security) {
+            return security.failure();
+        }
+        auto network = std::make_unique<DemoNetwork>(settings, *std::move(security));
         if (const base::Status status = network->startHosts(); !status) {
             return status.failure();
         }

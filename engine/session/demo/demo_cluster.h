@@ -7,6 +7,7 @@
 
 #include "engine/base/address.h"
 #include "engine/base/result.h"
+#include "engine/session/demo/demo_caption.h"
 #include "engine/session/settings/live_settings.h"
 #include "engine/session/settings/session_context.h"
 
@@ -22,6 +23,8 @@ struct DemoNode {
         Frozen,
         /// The node has closed its sockets without a leave, like a process after SIGKILL.
         Killed,
+        /// The node leaves gracefully, or has left and stopped.
+        Left,
     };
 
     std::string name;
@@ -40,8 +43,9 @@ struct ExampleProgram {
     std::string source;
 };
 
-/// Six real nodes on loopback, which run on one thread of their own. A session or any other
+/// Six or more real nodes on loopback, which run on one thread of their own. A session or any other
 /// program joins them like any other cluster. DemoMessenger and DemoProtocol are their application.
+/// The nodes and the session share a clock, which can be paused unless another program uses them.
 /// Any thread may call the methods, which wait briefly for the cluster's thread.
 class DemoCluster {
 public:
@@ -56,7 +60,7 @@ public:
     /// default polls and pings become more frequent, so that faults show sooner.
     LiveSettings sessionSettings(LiveSettings settings) const;
 
-    /// Returns all nodes, always in the same order.
+    /// Returns all nodes in the order of their addition.
     virtual std::vector<DemoNode> nodes() const = 0;
     /// Returns the address of the first running node, or of the first node if none is running.
     base::Endpoint joinAddress() const;
@@ -68,6 +72,17 @@ public:
     /// those that they receive from other programs. A packet that a fault drops is not included.
     /// It also carries a notice for each fault and repair.
     virtual std::shared_ptr<PeerTraffic> traffic() const = 0;
+
+    /// Returns the value for SessionContext::clock.
+    virtual std::shared_ptr<net::SharedClock> clock() const = 0;
+
+    /// See DemoPlayer. The setters have no effect while DemoPlayback::blockReason is set.
+    virtual DemoPlayback playback() const = 0;
+    virtual void setPlaying(bool isPlaying) = 0;
+    virtual void setSlowMotion(bool isSlowMotion) = 0;
+    virtual void step() = 0;
+    /// Makes the captions follow a message. Each fault and repair does the same for its node.
+    virtual void followMessage(DemoMessage message) = 0;
 
     /// Returns true if the nodes gossip a received broadcast again, which is the default.
     virtual bool isRelaying() const = 0;
@@ -81,10 +96,17 @@ public:
     /// Returns true between partition() and heal().
     virtual bool isPartitioned() const = 0;
 
-    /// Puts a node into `state`, which must be more severe than its current state.
+    /// Puts a node into `state`, which must be more severe than its current state. Only a
+    /// responsive node can leave.
     virtual base::Status degrade(const std::string& name, DemoNode::State state) = 0;
     base::Status kill(const std::string& name) { return degrade(name, DemoNode::State::Killed); }
-    /// Replaces a killed or frozen node with a new one at the same address, which joins its peers.
+    /// Continues a frozen node.
+    virtual base::Status resume(const std::string& name) = 0;
+    /// Returns false once all of kDemoIdentities have been added.
+    virtual bool canAddNode() const = 0;
+    /// Starts another node, which joins through one peer.
+    virtual base::Status addNode() = 0;
+    /// Replaces a frozen or stopped node with a new one at the same address, which joins its peers.
     virtual base::Status restart(const std::string& name) = 0;
     /// Cuts the links between the first zone, which includes the nodes of other programs, and the
     /// other zones. A poller reaches both sides.

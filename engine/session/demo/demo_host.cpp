@@ -16,8 +16,11 @@ namespace swimscope::session {
 namespace {
 
 constexpr swim::CommandId kDemoJoinId = 1;
+constexpr swim::CommandId kDemoLeaveId = 2;
 /// With memberlist's default of 4, about one broadcast in a hundred would miss a node.
 constexpr std::uint32_t kDemoRetransmitMult = 8;
+/// Exceeds the delay of every link, so that the last packets of a leave are sent.
+constexpr base::Duration kDemoExitDelay = std::chrono::milliseconds(50);
 constexpr std::string_view kFirstDemoBroadcast = R"({"deployed":"web","version":"2.4.1"})";
 
 }  // namespace
@@ -27,7 +30,7 @@ struct DemoHost::Process {
     Process(DemoHost& host, std::unique_ptr<app_protocols::AppNode> appNode,
             std::unique_ptr<net::Sockets> sockets)
         : node(std::move(appNode)),
-          messenger(*node, host.m_config.relays),
+          messenger(*node, host.m_config.relays, [&host] { return host.m_loop.wallTime(); }),
           faults(*node,
                  {[&host] { return host.m_loop.now(); },
                   [&host](const base::Endpoint& to) { return host.m_config.findLink(host, to); },
@@ -35,12 +38,14 @@ struct DemoHost::Process {
                   std::bind_front(&DemoHost::recordReceived, &host)},
                  randomSeed()),
           driver(host.m_loop, std::move(sockets), faults,
-                 [&host](base::Instant) { host.drainEvents(); }) {}
+                 [&host](base::Instant) { host.drainEvents(); }),
+          exitTimer(host.m_loop) {}
 
     const std::unique_ptr<app_protocols::AppNode> node;
     DemoMessenger messenger;
     FaultInjector faults;
     net::Driver driver;
+    net::TimerSet exitTimer;
     int pendingJoins = 0;
 };
 
@@ -52,6 +57,10 @@ DemoNode::State DemoHost::state() const {
     return m_state;
 }
 
+const swim::Node* DemoHost::node() const {
+    return m_process ? &m_process->node->node() : nullptr;
+}
+
 bool DemoHost::listsNodeAt(const base::Endpoint& address) const {
     const auto hasAddress = [&address](const swim::Member& member) {
         return member.identity->address().isSameAddress(address);
@@ -60,7 +69,9 @@ bool DemoHost::listsNodeAt(const base::Endpoint& address) const {
 }
 
 base::Status DemoHost::start(base::Endpoint address) {
+    m_process.reset();
     m_portHolder.reset();
+    m_state = DemoNode::State::Killed;
     auto sockets = net::Sockets::bind(m_loop, address);
     if (!sockets) {
         return sockets.failure();
@@ -79,20 +90,25 @@ base::Status DemoHost::start(base::Endpoint address) {
     return {};
 }
 
+swim::Options DemoHost::makeNodeOptions(const LiveSettings& settings, const std::string& name) {
+    LiveSettings nodeSettings;
+    nodeSettings.source = DemoSource{};
+    nodeSettings.name = name;
+    nodeSettings.timing = settings.timing.value_or(swim::Timing::Lan);
+    swim::Options options = *makeOptions(nodeSettings);
+    options.retransmitMult = kDemoRetransmitMult;
+    return options;
+}
+
 base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const {
     const LiveSettings& settings = m_config.settings;
     auto security = makeSecurity(settings.keys, settings.label);
     if (!security) {
         return security.failure();
     }
-    LiveSettings nodeSettings;
-    nodeSettings.source = DemoSource{};
-    nodeSettings.name = name();
-    nodeSettings.timing = settings.timing.value_or(swim::Timing::Lan);
-    swim::Options options = *makeOptions(nodeSettings);
+    swim::Options options = makeNodeOptions(settings, name());
     options.advertise = m_address;
     options.bindPort = m_address.port;
-    options.retransmitMult = kDemoRetransmitMult;
 
     app_protocols::AppOptions appOptions;
     appOptions.nodeName = name();
@@ -112,16 +128,22 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
 void DemoHost::setState(DemoNode::State state) {
     m_state = state;
     if (state == DemoNode::State::Killed) {
-        m_process.reset();
-        m_portHolder = std::make_unique<net::PortHolder>(m_loop, m_address);
+        stop();
         return;
     }
-    if (state == DemoNode::State::Frozen) {
+    if (state == DemoNode::State::Left) {
+        m_process->node->submitCommand(m_loop.now(), kDemoLeaveId, swim::Leave{});
+    } else if (state == DemoNode::State::Frozen) {
         m_process->faults.freeze();
     } else {
         m_process->faults.resume(m_loop.now());
     }
     m_process->driver.flush();
+}
+
+void DemoHost::stop() {
+    m_process.reset();
+    m_portHolder = std::make_unique<net::PortHolder>(m_loop, m_address);
 }
 
 void DemoHost::join(std::vector<std::string> seeds) {
@@ -131,18 +153,19 @@ void DemoHost::join(std::vector<std::string> seeds) {
 }
 
 bool DemoHost::hasJoined() const {
-    return m_process->pendingJoins == 0 &&
-           m_process->node->node().liveCount() >= kDemoIdentities.size();
+    return m_process->pendingJoins == 0 && m_process->node->node().liveCount() >= kInitialDemoNodes;
 }
 
 void DemoHost::recordSent(const base::Endpoint& to, base::BytesView bytes) {
-    m_config.traffic.add(m_address, {to.ip.unmapped(), to.port}, bytes);
+    m_config.traffic.add(m_address, {to.ip.unmapped(), to.port}, bytes, m_loop.wallTime());
+    m_config.player.handlePacket(m_address, to, bytes);
 }
 
 void DemoHost::recordReceived(const base::Endpoint& from, base::BytesView bytes) {
     // A demo node has already recorded the packet as sent.
     if (m_config.isGuest(from)) {
-        m_config.traffic.add(from, m_address, bytes);
+        m_config.traffic.add(from, m_address, bytes, m_loop.wallTime());
+        m_config.player.handlePacket(from, m_address, bytes);
     }
 }
 
@@ -151,6 +174,7 @@ void DemoHost::drainEvents() {
     m_process->node->takeEvents(events);
     for (const app_protocols::AppNode::AnyEvent& event : events) {
         if (const auto* message = std::get_if<app_protocols::AppNode::RawMessage>(&event)) {
+            m_config.player.handleMessage(name(), message->received.bytes);
             m_process->messenger.handleMessage(m_loop.now(), *message,
                                                m_config.isGuest(message->received.from));
         } else if (const auto* nodeEvent = std::get_if<swim::Event>(&event)) {
@@ -160,7 +184,11 @@ void DemoHost::drainEvents() {
 }
 
 void DemoHost::handleNodeEvent(const swim::Event& event) {
+    m_config.player.handleEvent(name(), event);
     const auto* result = std::get_if<swim::CommandResult>(&event);
+    if (result && result->id == kDemoLeaveId && result->final) {
+        m_process->exitTimer.after(kDemoExitDelay, [this] { stop(); });
+    }
     if (result && result->id == kDemoJoinId && result->final) {
         --m_process->pendingJoins;
     }

@@ -10,6 +10,7 @@
 #include "engine/net/port_holder.h"
 #include "engine/session/demo/demo_cluster.h"
 #include "engine/session/demo/demo_identity.h"
+#include "engine/session/demo/demo_player.h"
 #include "engine/session/demo/fault_injector.h"
 #include "engine/session/demo/relay_policy.h"
 #include "engine/session/host/peer_traffic.h"
@@ -29,9 +30,13 @@ public:
         /// These are shared by all hosts and must outlive them.
         RelayPolicy& relays;
         PeerTraffic& traffic;
+        DemoPlayer& player;
         /// If true, the node sends one broadcast when the first program outside the demo joins.
         bool sendsFirstBroadcast = false;
     };
+
+    /// Returns the options of a demo node, without its address.
+    static swim::Options makeNodeOptions(const LiveSettings& settings, const std::string& name);
 
     /// Creates a killed host without an address.
     DemoHost(net::Loop& loop, Config config);
@@ -42,16 +47,19 @@ public:
     const base::Endpoint& address() const { return m_address; }
     DemoNode::State state() const;
     bool isResponsive() const { return m_state < DemoNode::State::Frozen; }
+    /// Returns null while the host has no process.
+    const swim::Node* node() const;
     /// Returns true if the member list has a node at `address`, in any state.
     bool listsNodeAt(const base::Endpoint& address) const;
 
-    /// Starts a new node at `address`. The host must be killed.
+    /// Starts a new node at `address`. Ends a previous one without a leave.
     base::Status start(base::Endpoint address);
 
-    /// The remaining functions require a host that is not killed.
+    /// The remaining functions require a host that is not killed and has not left. A node that
+    /// leaves keeps its process until it has announced the leave.
     void setState(DemoNode::State state);
     void join(std::vector<std::string> seeds);
-    /// Returns true if no join is pending and the node lists all demo nodes.
+    /// Returns true if no join is pending and the node lists the initial demo nodes.
     bool hasJoined() const;
 
 private:
@@ -60,6 +68,7 @@ private:
     base::Result<std::unique_ptr<app_protocols::AppNode>> makeNode() const;
     void recordSent(const base::Endpoint& to, base::BytesView bytes);
     void recordReceived(const base::Endpoint& from, base::BytesView bytes);
+    void stop();
     void drainEvents();
     void handleNodeEvent(const swim::Event& event);
 

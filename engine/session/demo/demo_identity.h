@@ -2,6 +2,7 @@
 
 #include <array>
 #include <chrono>
+#include <cstddef>
 #include <string_view>
 
 #include "engine/app_protocols/event.h"
@@ -32,6 +33,8 @@ struct DemoIdentity {
     }
 };
 
+/// The demo starts with this many of kDemoIdentities. The user can add the rest.
+inline constexpr std::size_t kInitialDemoNodes = 6;
 inline constexpr auto kDemoIdentities = std::to_array<DemoIdentity>({
     {"web-1", "web", &kDemoZoneA, "2.4.1"},
     {"web-2", "web", &kDemoZoneB, "2.4.1"},
@@ -39,6 +42,10 @@ inline constexpr auto kDemoIdentities = std::to_array<DemoIdentity>({
     {"db-1", "db", &kDemoZoneC, "16.3"},
     {"db-2", "db", &kDemoZoneC, "16.3"},
     {"cache-1", "cache", &kDemoZoneB, "7.2.5"},
+    {"api-2", "api", &kDemoZoneB, "1.18.0"},
+    {"cache-2", "cache", &kDemoZoneC, "7.2.5"},
+    {"web-3", "web", &kDemoZoneA, "2.4.1"},
+    {"api-3", "api", &kDemoZoneC, "1.18.0"},
 });
 
 /// Returns true if a node has the name and exactly the tags of one of kDemoIdentities.

@@ -1,6 +1,5 @@
 #include "engine/session/demo/demo_messenger.h"
 
-#include <chrono>
 #include <utility>
 
 #include "engine/app_protocols/envelope/envelope.h"
@@ -84,8 +83,7 @@ void DemoMessenger::echo(base::Instant now, const app_protocols::AppMessage& mes
         }
         return;
     }
-    const auto wrapped =
-        m_node.protocol().wrapMessage(text, "text/plain", std::chrono::system_clock::now());
+    const auto wrapped = m_node.protocol().wrapMessage(text, "text/plain", m_wallTime());
     if (!wrapped) {
         return;
     }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <functional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/app_protocols/app_node.h"
@@ -20,8 +22,9 @@ namespace swimscope::session {
 class DemoMessenger {
 public:
     /// `node` must emit raw messages. Both references must outlive the messenger.
-    DemoMessenger(app_protocols::AppNode& node, RelayPolicy& relays)
-        : m_node(node), m_relays(relays) {}
+    DemoMessenger(app_protocols::AppNode& node, RelayPolicy& relays,
+                  std::function<base::WallTime()> wallTime)
+        : m_node(node), m_relays(relays), m_wallTime(std::move(wallTime)) {}
 
     void handleMessage(base::Instant now, const app_protocols::AppNode::RawMessage& message,
                        bool isFromGuest);
@@ -37,6 +40,7 @@ private:
 
     app_protocols::AppNode& m_node;
     RelayPolicy& m_relays;
+    const std::function<base::WallTime()> m_wallTime;
 };
 
 }  // namespace swimscope::session

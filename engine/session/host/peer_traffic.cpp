@@ -80,9 +80,9 @@ void PeerTraffic::setFrameLog(std::shared_ptr<capture::FrameLog> frames) {
     m_frames = std::move(frames);
 }
 
-void PeerTraffic::add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes) {
-    handlePayload(
-        {.time = std::chrono::system_clock::now(), .from = from, .to = to, .bytes = bytes});
+void PeerTraffic::add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes,
+                      base::WallTime time) {
+    handlePayload({.time = time, .from = from, .to = to, .bytes = bytes});
 }
 
 void PeerTraffic::addNotice(base::Phrase text) {

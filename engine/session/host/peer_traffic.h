@@ -57,8 +57,9 @@ public:
     /// Sets the log for the frames that are read from then on.
     void setFrameLog(std::shared_ptr<capture::FrameLog> frames);
 
-    /// Appends a UDP packet with the current time.
-    void add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes);
+    /// Appends a UDP packet.
+    void add(const base::Endpoint& from, const base::Endpoint& to, base::BytesView bytes,
+             base::WallTime time = std::chrono::system_clock::now());
     void addNotice(base::Phrase text);
     Batch take();
 

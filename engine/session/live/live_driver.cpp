@@ -39,16 +39,15 @@ public:
                 PeerPredicate involvesPoller) override {
         m_machine = &machine;
         if (m_packets) {
-            m_machine = &m_tap.emplace(
-                machine, *m_packets,
-                capture::Tap::Sources{
-                    std::move(security), [this] { return m_loop.now(); },
-                    []() -> base::WallTime { return std::chrono::system_clock::now(); },
-                    std::move(involvesPoller),
-                    [this](capture::Packet& packet) {
-                        return m_engine.inspectPacket(m_loop.now(), packet);
-                    },
-                    [this] { return m_engine.inspectsAllDatagrams(); }});
+            m_machine =
+                &m_tap.emplace(machine, *m_packets,
+                               capture::Tap::Sources{
+                                   std::move(security), [this] { return m_loop.now(); },
+                                   [this] { return m_loop.wallTime(); }, std::move(involvesPoller),
+                                   [this](capture::Packet& packet) {
+                                       return m_engine.inspectPacket(m_loop.now(), packet);
+                                   },
+                                   [this] { return m_engine.inspectsAllDatagrams(); }});
         }
         m_driver.emplace(m_loop, std::move(m_sockets), *m_machine, m_onDrained, m_resolvConf);
         m_driver->setConnectHandler([this](const base::Endpoint& source) {
@@ -225,7 +224,7 @@ std::optional<base::IpAddress> LiveDriver::findRoute(const base::IpAddress& peer
 
 ClockReading LiveDriver::clocksAt(base::Instant now) const {
     // The engine may have been busy since `now`. That time must not look like a clock jump.
-    return {now, std::chrono::system_clock::now() - (m_loop.now() - now)};
+    return {now, m_loop.wallTime() - (m_loop.now() - now)};
 }
 
 base::Duration LiveDriver::cpuTime() const {

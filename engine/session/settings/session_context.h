@@ -16,6 +16,9 @@ namespace swimscope::events {
 struct EventRecord;
 }
 
+namespace swimscope::net {
+class SharedClock;
+}
 namespace swimscope::recording {
 class EntrySink;
 }
@@ -33,6 +36,9 @@ struct SessionContext {
     /// The packets between other nodes, with which the session lists the transmissions of each
     /// message; see DemoCluster::traffic(). If unset, the session opens LiveSettings::capture.
     std::shared_ptr<PeerTraffic> peerTraffic{};
+    /// If set, replaces this host's clocks; see DemoCluster::clock(). The session's destructor
+    /// returns it to real time, because a leave needs its timers.
+    std::shared_ptr<net::SharedClock> clock{};
     /// The nodes and findings that a remote engine restores, because that engine has no recording.
     diagnosis::HistoryRestored history{};
     /// SessionState::peers of the previous engine. The nodes of `history` at these addresses are

@@ -176,6 +176,20 @@ public:
         return session::makeExamplePrograms(m_settings, joinAddress());
     }
     std::shared_ptr<session::PeerTraffic> traffic() const override { return nullptr; }
+    std::shared_ptr<net::SharedClock> clock() const override { return nullptr; }
+    // Only the test advances the simulator, so the playback has no effect.
+    session::DemoPlayback playback() const override { return m_playback; }
+    void setPlaying(bool isPlaying) override { m_playback.isPlaying = isPlaying; }
+    void setSlowMotion(bool isSlowMotion) override { m_playback.isSlowMotion = isSlowMotion; }
+    void step() override { m_playback.isPlaying = false; }
+    void followMessage(session::DemoMessage) override {}
+    bool canAddNode() const override { return false; }
+    base::Status addNode() override { return base::Error{base::verbatim("No further node")}; }
+    base::Status resume(const std::string& name) override {
+        std::ranges::find(m_nodes, name, &session::DemoNode::name)->state = State::Running;
+        const std::lock_guard lock(m_network->mutex);
+        return m_network->cluster.apply(sim::Resume{m_network->cluster.find(name)});
+    }
     bool isRelaying() const override { return m_isRelaying; }
     bool canStopRelaying() const override { return true; }
     void setRelaying(bool isEnabled) override { m_isRelaying = isEnabled; }
@@ -199,7 +213,7 @@ public:
         const std::lock_guard lock(m_network->mutex);
         m_network->require(sim::Heal{});
         for (session::DemoNode& node : m_nodes) {
-            if (node.state != State::Killed) {
+            if (node.state < State::Killed) {
                 node.state = State::Running;
             }
         }
@@ -227,7 +241,10 @@ private:
         if (state == State::Killed) {
             return cluster.apply(sim::Kill{host});
         }
-        if (previous == State::Frozen) {
+        if (state == State::Left) {
+            return cluster.apply(sim::LeaveGracefully{host});
+        }
+        if (previous == State::Frozen || previous == State::Left) {
             static_cast<void>(cluster.apply(sim::Kill{host}));
         }
         if (previous >= State::Frozen) {
@@ -239,6 +256,7 @@ private:
     const std::shared_ptr<Network> m_network;
     const session::LiveSettings m_settings;
     std::vector<session::DemoNode> m_nodes;
+    session::DemoPlayback m_playback;
     bool m_isPartitioned = false;
     bool m_isRelaying = true;
 };
