@@ -1,27 +1,17 @@
 #pragma once
 
-#include <QWidget>
-
-class QComboBox;
-class QPushButton;
+#include "gui/widgets/playback_buttons.h"
 
 namespace swimscope::gui {
 
 class PlayerDriver;
 
-/// Play or Pause, Step and the speed. Their shortcuts work while the controls are visible.
-class PlaybackControls final : public QWidget {
+/// The playback buttons of the lab. Their shortcuts work while the controls are visible.
+class PlaybackControls final : public PlaybackButtons {
     Q_OBJECT
 
 public:
     PlaybackControls(PlayerDriver& driver, QWidget* parent);
-
-private:
-    void refresh();
-
-    PlayerDriver& m_driver;
-    QPushButton* m_play;
-    QComboBox* m_speed;
 };
 
 }  // namespace swimscope::gui
