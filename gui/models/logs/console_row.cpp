@@ -86,6 +86,15 @@ QStringList nameMessageReach(const events::MessageRecord& message) {
     return {};
 }
 
+QString previewRowMessage(const events::MessageRecord& message) {
+    const QString preview = translatePhrase(events::previewMessage(message, kMessagePreviewChars));
+    if (message.payload->empty() && message.omitted > 0) {
+        return ConsoleRow::tr("%1 Select “Store message payloads” in History settings.")
+            .arg(preview);
+    }
+    return preview;
+}
+
 base::Phrase labelSummarizedKind(swim::State state) {
     if (state == swim::State::Alive) {
         return events::describeKind(events::JournalKind::Recovered).label;
@@ -178,7 +187,7 @@ QString ConsoleRow::formatMessage(const events::MessageRecord& shown, int column
         case Node:
             return formatMessageNode(shown);
         case Detail:
-            return translatePhrase(events::previewMessage(shown, kMessagePreviewChars));
+            return previewRowMessage(shown);
         case Note:
             return translatePhrase(events::formatMessageResult(shown));
         case Call:

@@ -192,7 +192,10 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->window->startSession(file), QString());
         QTRY_VERIFY_WITH_TIMEOUT(console().rowCount() > 0, kTimeoutMs);
         QCOMPARE(readCells(), live);
-        QCOMPARE(listMessages(console()), QStringList(4, "(payload not recorded)"));
+        QCOMPARE(
+            listMessages(console()),
+            QStringList(
+                4, "(payload not recorded) Select “Store message payloads” in History settings."));
     }
 };
 
