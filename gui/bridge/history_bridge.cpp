@@ -150,8 +150,13 @@ void HistoryBridge::refreshIfDue() {
     }
 }
 
+void HistoryBridge::setSuspended(bool isSuspended) {
+    m_isSuspended = isSuspended;
+    refresh();
+}
+
 void HistoryBridge::refresh() {
-    if (location().empty()) {
+    if (location().empty() || m_isSuspended) {
         return;
     }
     using Loaded = base::Result<std::pair<recording::RecordingInfo, HistoryModel::SummaryRef>>;

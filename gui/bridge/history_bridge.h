@@ -30,6 +30,8 @@ public:
     const std::string& location() const;
     /// Calls refresh() periodically while `isGrowing` is true.
     void setGrowing(bool isGrowing);
+    /// While suspended, refresh() does nothing.
+    void setSuspended(bool isSuspended);
     /// Loads what was recorded since the last call.
     void refresh();
     /// Makes refresh() reload the summaries until they include `time`. Otherwise they are reloaded
@@ -111,6 +113,7 @@ private:
     int m_pendingSteps = 0;
     /// True if the consumer has received all steps of the replayer since its last reset.
     bool m_canContinueReplay = false;
+    bool m_isSuspended = false;
     base::WallTime m_lastChange{};
     std::size_t m_skippedRefreshes = 0;
     base::Phrase m_replayError;

@@ -7,6 +7,7 @@
 
 #include "engine/capture/packet_queue.h"
 #include "engine/events/prepared_message.h"
+#include "engine/net/shared_clock.h"
 #include "engine/session/host/peer_traffic.h"
 #include "engine/session/settings/settings.h"
 #include "gui/bridge/background_task.h"
@@ -48,7 +49,8 @@ QString validateSettings(const ConnectionSettings& settings) {
 /// causes no more wake-ups than an idle one.
 void ignoreWakeUp() {}
 
-base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSettings& settings) {
+base::Result<std::unique_ptr<session::Session>> createSession(
+    const ConnectionSettings& settings, std::shared_ptr<net::SharedClock> clock) {
     auto mapped = applyConsents(settings);
     if (!mapped) {
         return mapped.failure();
@@ -56,6 +58,7 @@ base::Result<std::unique_ptr<session::Session>> createSession(const ConnectionSe
     return session::startLive(*std::move(mapped), ignoreWakeUp,
                               {.packets = settings.packets,
                                .peerTraffic = settings.peerTraffic,
+                               .clock = std::move(clock),
                                .askpassEnvironment = settings.askpassEnvironment});
 }
 
@@ -90,7 +93,10 @@ QString refusalReason(const SessionStatus& status, const session::SessionCommand
 
 }  // namespace
 
-SessionBridge::SessionBridge(QObject* parent) : QObject(parent), m_factory(createSession) {
+SessionBridge::SessionBridge(QObject* parent)
+    : QObject(parent), m_factory([this](const ConnectionSettings& settings) {
+          return createSession(settings, m_clock);
+      }) {
     connect(&m_timer, &QTimer::timeout, this, &SessionBridge::processSessionEvents);
     m_leaveTimer.setSingleShot(true);
     m_leaveTimer.setInterval(kLeaveTimeout);
@@ -134,6 +140,7 @@ void SessionBridge::connectHistory() {
     connect(&m_history, &HistoryModel::selectionChanged, this, showHistory);
     connect(this, &SessionBridge::timeChanged, this, showHistory);
     connect(&m_history, &HistoryModel::cursorChanged, this, [this] {
+        setFrozen(false);
         m_models.findings.setHistory(m_history);
         if (const std::optional<base::WallTime> cursor = m_history.cursor()) {
             m_models.suspendLive();
@@ -151,6 +158,38 @@ void SessionBridge::connectHistory() {
                 Q_EMIT timeChanged();
                 Q_EMIT updated();
             });
+}
+
+void SessionBridge::setFrozen(bool isFrozen) {
+    const bool canFreeze = isRunning() && !m_history.cursor();
+    if (isFrozen == this->isFrozen() || (isFrozen && !canFreeze)) {
+        return;
+    }
+    if (isFrozen) {
+        m_models.suspendLive();
+    } else {
+        m_models.resumeLive();
+    }
+    m_historyBridge.setSuspended(isFrozen);
+    m_status.clock().setFrozen(isFrozen);
+    if (!isFrozen) {
+        Q_EMIT timeChanged();
+        Q_EMIT updated();
+    }
+}
+
+void SessionBridge::goLive() {
+    setFrozen(false);
+    m_history.goLive();
+}
+
+void SessionBridge::setClock(std::shared_ptr<net::SharedClock> clock) {
+    m_clock = clock;
+    if (clock) {
+        m_status.clock().setDemoSource([clock] { return clock->wallTime(); });
+    } else {
+        m_status.clock().setDemoSource({});
+    }
 }
 
 SessionBridge::~SessionBridge() {
@@ -198,6 +237,7 @@ QString SessionBridge::start(const ConnectionSettings& settings, bool keepsMessa
 
 QString SessionBridge::startSession(ConnectionSettings settings) {
     if (settings.file()) {
+        setClock(nullptr);
         openFile(settings);
         return {};
     }
@@ -211,6 +251,7 @@ QString SessionBridge::startSession(ConnectionSettings settings) {
         demo = *std::move(cluster);
         static_cast<session::LiveSettings&>(settings) = demo->sessionSettings(settings);
     }
+    setClock(demo ? demo->clock() : nullptr);
     settings.peerTraffic = demo ? demo->traffic() : nullptr;
     if (!settings.capture.empty()) {
         if (!m_pipeTraffic) {
@@ -292,6 +333,12 @@ void SessionBridge::stop() {
     if (!isRunning()) {
         return;
     }
+    setFrozen(false);
+    if (m_demoCluster) {
+        // A leave needs the timers of the nodes.
+        m_demoCluster->setSlowMotion(false);
+        m_demoCluster->setPlaying(true);
+    }
     fetchFeed();
     if (m_feed.hasEnded()) {
         // The session has already ended by itself.
@@ -313,7 +360,24 @@ void SessionBridge::stop() {
     m_leaveTimer.start();
 }
 
+void SessionBridge::narrate(const OutgoingMessage& message) {
+    if (!m_demoCluster || !m_status.commandBlockReason().isEmpty()) {
+        return;
+    }
+    // A Serf event or query can consist of its name.
+    const QByteArray content = message.payload.isEmpty() ? message.name.toUtf8() : message.payload;
+    session::DemoMessage followed{"Swimscope", {}, base::toBytes(toBytesView(content))};
+    if (m_status.isMember() && m_status.nodeName()) {
+        followed.sender = m_status.nodeName()->wireBytes();
+    }
+    for (const NodeName& node : message.nodes) {
+        followed.recipients.push_back(node.wireBytes());
+    }
+    m_demoCluster->followMessage(std::move(followed));
+}
+
 void SessionBridge::send(const OutgoingMessage& message) {
+    narrate(message);
     const base::Bytes payload = base::toBytes(toBytesView(message.payload));
     const char* type = events::selectContentType(payload);
     if (message.delivery == events::Delivery::Query) {
@@ -429,7 +493,7 @@ const capture::FrameLog* SessionBridge::frames() const {
 }
 
 void SessionBridge::fetchPackets() {
-    if (!m_packetQueue) {
+    if (!m_packetQueue || isFrozen()) {
         return;
     }
     const diagnosis::ClusterStatusRef& latest = m_models.liveHeadline().status();
@@ -465,7 +529,7 @@ void SessionBridge::applyFeed(const std::vector<events::FeedRecord>& records) {
     }
     if (reattachedAt) {
         // The service may have restarted, and its instants are then unrelated to the earlier ones.
-        m_history.goLive();
+        goLive();
         m_models.receive({records.begin(), records.begin() + *reattachedAt});
         m_models.resetExceptConsole();
         m_models.receive({records.begin() + *reattachedAt, records.end()});
@@ -498,13 +562,14 @@ void SessionBridge::emitSignals(const events::FeedRecord& record) {
         for (const diagnosis::FindingEvent& event : update->findingEvents) {
             Q_EMIT findingChanged(event);
         }
-    } else if (const auto* sample = record.as<events::LocalNodeSample>()) {
+    } else if (const auto* sample = record.as<events::LocalNodeSample>(); sample && !isFrozen()) {
         Q_EMIT localNodeSampled(*sample);
     }
 }
 
 void SessionBridge::shutdownAsync() {
     m_leaveTimer.stop();
+    setFrozen(false);
     fetchFeed();
     m_recorder.detach();
     m_state = State::ShuttingDown;

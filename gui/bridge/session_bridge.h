@@ -71,6 +71,14 @@ public:
     /// sessionDestroyed().
     session::DemoCluster* demoCluster() { return m_demoCluster.get(); }
 
+    /// While frozen, the models, the packets and the history keep what they show, and commands that
+    /// act on the cluster are refused. The session continues, and status() stays live. A replay or
+    /// the end of the session unfreezes.
+    void setFrozen(bool isFrozen);
+    bool isFrozen() const { return m_status.clock().isFrozen(); }
+    /// Ends a freeze or a replay.
+    void goLive();
+
     bool isRunning() const;
     /// Returns true while a session runs that has reached a real cluster.
     bool isMonitoring() const;
@@ -158,6 +166,10 @@ private:
     void applyCaptureStep(capture::CaptureStep& step);
     /// Clears everything that belongs to the previous session or recording.
     void resetModels(const ConnectionSettings& settings);
+    /// Makes the GUI and the next session follow `clock`, or real time if it is null.
+    void setClock(std::shared_ptr<net::SharedClock> clock);
+    /// Makes the captions of a demo follow `message`.
+    void narrate(const OutgoingMessage& message);
     void fetchFeed();
     void fetchPackets();
     void updateCapture();
@@ -191,6 +203,8 @@ private:
     DemoFactory m_demoFactory = session::DemoCluster::start;
     /// Outlives the session, so that the local node can leave gracefully.
     std::unique_ptr<session::DemoCluster> m_demoCluster;
+    /// The clock of the current or the last session, or null for real time.
+    std::shared_ptr<net::SharedClock> m_clock;
     /// The reader of session::LiveSettings::capture. It outlives a session, because a pipe cannot
     /// be read again from its start.
     std::shared_ptr<session::PeerTraffic> m_pipeTraffic;

@@ -14,8 +14,8 @@
 namespace swimscope::gui {
 
 /// The models that show the cluster at one instant. Every feed reaches them through show(). During
-/// a replay, the source's own feed goes only to a digest, from which resumeLive() rebuilds the
-/// models. GUI thread only.
+/// a replay or a freeze, the source's own feed goes only to a digest, from which resumeLive()
+/// rebuilds the models. GUI thread only.
 class SessionModels {
 public:
     SessionModels();

@@ -134,7 +134,7 @@ endif()
 
 # The tests that use real sockets or child processes, or wait for a wall-clock timer. WindowFixture
 # refuses real sessions to all other tests.
-set(realtime_tests capture_controller classroom_end_to_end command_line feed_end_to_end
+set(realtime_tests capture_controller classroom_end_to_end command_line feed_end_to_end demo_playback_end_to_end
   demo_end_to_end desktop_alerts free_lab go_cluster_end_to_end member_views_model
   observe_end_to_end random_actions remote_prompts remote_session screenshot_tour session_flood
   slow_recording state_page task_dialog wayland_exit)

@@ -26,6 +26,14 @@
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
+namespace {
+
+bool canDegrade(const session::DemoNode& node, session::DemoNode::State state) {
+    using enum session::DemoNode::State;
+    return node.state < (state == Left ? Frozen : state);
+}
+
+}  // namespace
 
 DemoController::DemoController(SessionBridge& bridge, ConnectionController& connections,
                                WindowMenus& menus, const WindowWidgets& widgets,
@@ -53,7 +61,6 @@ DemoController::DemoController(SessionBridge& bridge, ConnectionController& conn
     m_menu->setToolTipsVisible(true);
     m_healButton->setText(tr("Heal"));
     m_healButton->setAccessibleName(m_healButton->text());
-    m_healButton->setToolTip(tr("End all faults, and restart killed nodes"));
     widgets.pages->nodes().addTool(m_healButton);
     setTabOrderFromLayout(*widgets.centralStack);
     connect(m_healButton, &QToolButton::clicked, this, [this] {
@@ -130,7 +137,13 @@ void DemoController::updateButton() {
     m_examples->menuAction()->setVisible(hasCluster);
     setDisabledReason(button, firstReason({reasonIf(!m_bridge.isRunning(), tr("Not connected")),
                                            m_bridge.status().commandBlockReason()}));
-    m_healButton->setVisible(hasCluster && button.isEnabled() && canHeal());
+    // The button keeps its place in a frozen display.
+    const bool isOffered = button.isEnabled() || m_bridge.isFrozen();
+    m_healButton->setVisible(hasCluster && isOffered && canHeal());
+    setDisabledReason(*m_healButton, button.toolTip());
+    if (button.isEnabled()) {
+        m_healButton->setToolTip(tr("End all faults, and restart killed nodes"));
+    }
     if (!hasCluster) {
         m_menu->close();
         m_menu->clear();
@@ -147,8 +160,8 @@ void DemoController::markFaults() {
                 faults[NodeName(node.name)] = tr("frozen");
             } else if (node.state == NodeState::Lossy) {
                 faults[NodeName(node.name)] = tr("packet loss");
-            } else if (node.isCutOff) {
-                faults[NodeName(node.name)] = tr("cut off");
+            } else if (node.isCutOff && node.state == NodeState::Running) {
+                faults[NodeName(node.name)] = tr("partitioned");
             }
         }
     }
@@ -174,6 +187,15 @@ void DemoController::fillMenu() {
         setDisabledReason(*partition, tr("The cluster is already partitioned"));
     }
     m_menu->addSeparator();
+    QAction* add = addItem(*m_menu, "demoAdd", tr("Add a node"),
+                           tr("Start another node, which joins through one peer"), [this] {
+                               showResult(cluster().addNode());
+                               endOpening();
+                           });
+    if (!cluster().canAddNode()) {
+        setDisabledReason(*add, tr("The demo has its maximum number of nodes"));
+    }
+    addFault(*m_menu, /*node=*/nullptr, NodeState::Left);
     for (const session::DemoNode& node : cluster().nodes()) {
         addRestart(*m_menu, node);
     }
@@ -190,34 +212,50 @@ void DemoController::fillRowMenu(QMenu* menu, const TablePage* page) {
         if (page->rowContext().members == NodeNames{NodeName(node.name)}) {
             menu->addSeparator();
             addFaults(*menu, &node);
+            addFault(*menu, &node, NodeState::Left);
             addRestart(*menu, node);
         }
     }
 }
 
 void DemoController::addFaults(QMenu& menu, const session::DemoNode* node) {
-    const auto addFault = [&](const char* objectName, NodeState fault, const QString& text,
-                              const QString& toolTip) {
-        const std::optional<NodeName> target = node ? NodeName(node->name) : findTarget(fault);
-        if (!target || (node && node->state >= fault)) {
-            return;
-        }
+    for (const NodeState fault : {NodeState::Killed, NodeState::Frozen, NodeState::Lossy}) {
+        addFault(menu, node, fault);
+    }
+}
+
+void DemoController::addFault(QMenu& menu, const session::DemoNode* node, NodeState fault) {
+    const std::optional<NodeName> target = node ? NodeName(node->name) : findTarget(fault);
+    if (!target || (node && !canDegrade(*node, fault))) {
+        return;
+    }
+    const auto add = [&](const char* objectName, const QString& text, const QString& toolTip) {
         addItem(menu, objectName, text.arg(target->escaped()), toolTip, [this, target, fault] {
             showResult(cluster().degrade(target->wireBytes(), fault));
             endOpening();
         });
     };
-    addFault("demoKill", NodeState::Killed, tr("Kill %1"),
-             tr("Stop the node without a graceful leave"));
-    addFault("demoFreeze", NodeState::Frozen, tr("Freeze %1"),
-             tr("Pause the node, which then accepts connections but handles nothing"));
-    addFault("demoLoss", NodeState::Lossy, tr("Add packet loss to %1"),
-             tr("Drop about a third of the node's UDP packets"));
+    if (fault == NodeState::Killed) {
+        add("demoKill", tr("Kill %1"), tr("Stop the node without a graceful leave"));
+    } else if (fault == NodeState::Frozen) {
+        add("demoFreeze", tr("Freeze %1"),
+            tr("A frozen node accepts connections but handles nothing"));
+    } else if (fault == NodeState::Lossy) {
+        add("demoLoss", tr("Add packet loss to %1"),
+            tr("Drop about a third of the node's UDP packets"));
+    } else {
+        add("demoLeave", tr("Make %1 leave"), tr("Announce a graceful leave, then stop the node"));
+    }
 }
 
 void DemoController::addRestart(QMenu& menu, const session::DemoNode& node) {
     if (node.state < NodeState::Frozen) {
         return;
+    }
+    if (node.state == NodeState::Frozen) {
+        addItem(menu, "demoResumeNode", tr("Resume %1").arg(NodeName(node.name).escaped()),
+                tr("Let the frozen node continue"),
+                [this, node] { showResult(cluster().resume(node.name)); });
     }
     addItem(menu, "demoRestart", tr("Restart %1").arg(NodeName(node.name).escaped()),
             tr("Start the node again at its previous address"),
@@ -226,7 +264,7 @@ void DemoController::addRestart(QMenu& menu, const session::DemoNode& node) {
 
 bool DemoController::canHeal() const {
     const auto hasFault = [](const session::DemoNode& node) {
-        return node.state != NodeState::Running;
+        return node.state != NodeState::Running && node.state != NodeState::Left;
     };
     return cluster().isPartitioned() || std::ranges::any_of(cluster().nodes(), hasFault);
 }
@@ -277,7 +315,7 @@ std::optional<NodeName> DemoController::findTarget(NodeState fault) const {
     std::optional<NodeName> target;
     NodeState targetState = fault;
     for (const session::DemoNode& node : cluster().nodes()) {
-        if (node.state >= fault) {
+        if (!canDegrade(node, fault)) {
             continue;
         }
         if (NodeName(node.name) == m_navigator.selectedNode()) {

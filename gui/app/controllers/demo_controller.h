@@ -50,6 +50,7 @@ private:
     void fillRowMenu(QMenu* menu, const TablePage* page);
     /// Adds the faults that apply to `node`, or without a node those of findTarget().
     void addFaults(QMenu& menu, const session::DemoNode* node);
+    void addFault(QMenu& menu, const session::DemoNode* node, NodeState fault);
     void addRestart(QMenu& menu, const session::DemoNode& node);
     bool canHeal() const;
     void addRelaySwitch();

@@ -68,6 +68,10 @@ HistoryController::HistoryController(SessionBridge& bridge, WindowMenus& menus,
     connect(&history, &HistoryModel::infoChanged, this, &HistoryController::refresh);
     connect(&history, &HistoryModel::selectionChanged, this, &HistoryController::refresh);
     connect(&layout, &WindowLayout::sessionVisibilityChanged, this, &HistoryController::refresh);
+    connect(&bridge.status().clock(), &SessionClock::frozenChanged, this,
+            &HistoryController::refresh);
+    connect(&bridge, &SessionBridge::started, this, &HistoryController::refresh);
+    connect(&bridge, &SessionBridge::stopped, this, &HistoryController::refresh);
     connect(&bridge, &SessionBridge::updated, this, &HistoryController::refreshBanner);
     connect(&bridge.historyBridge(), &HistoryBridge::failed, widgets.status,
             &StatusLine::showTemporaryMessage);
@@ -98,10 +102,10 @@ HistoryActions HistoryController::addActions() {
         [step] { step(/*forward=*/true); }, atEnd);
     actions.play = m_menus.add(
         section, {"actionPlay", tr("Pl&ay"), "Ctrl+P", "run"}, [this] { togglePlayback(); },
-        unavailable);
+        [this] { return canFreeze() ? QString() : unavailableReason(); });
     actions.goLive = m_menus.add(
-        section, {"actionGoLive", tr("&Go live"), "Alt+End"},
-        [this] { m_bridge.history().goLive(); }, atEnd);
+        section, {"actionGoLive", tr("&Go live"), "Alt+End"}, [this] { m_bridge.goLive(); },
+        [this, atEnd] { return m_bridge.isFrozen() ? QString() : atEnd(); });
     actions.range = m_menus.add(
         section, {"actionTimeRange", tr("Set &time range…")},
         [this] { openTimeRangeDialog(m_bridge.history(), m_timeBar->window()); }, unavailable);
@@ -121,16 +125,19 @@ void HistoryController::connectPages() {
             });
 }
 
+bool HistoryController::canFreeze() const {
+    return m_bridge.isRunning() && !m_bridge.history().cursor();
+}
+
 bool HistoryController::isAdvancing() const {
-    const HistoryModel& history = m_bridge.history();
-    return m_player.isPlaying() || (!history.cursor() && history.isGrowing());
+    return m_player.isPlaying() || (canFreeze() && !m_bridge.isFrozen());
 }
 
 void HistoryController::togglePlayback() {
     if (m_player.isPlaying()) {
         m_player.pause();
-    } else if (isAdvancing()) {
-        m_bridge.history().seek(base::WallTime::max());
+    } else if (canFreeze()) {
+        m_bridge.setFrozen(!m_bridge.isFrozen());
     } else {
         m_player.play();
     }
@@ -169,7 +176,12 @@ void HistoryController::refresh() {
         length == base::Duration::zero()
             ? tr("Range…")
             : tr("Range: %1").arg(TextFormat::duration(length, base::DurationStyle::OneUnit)));
-    m_actions.play->setText(isAdvancing() ? tr("&Freeze display") : tr("Pl&ay"));
+    if (canFreeze()) {
+        m_actions.play->setText(m_bridge.isFrozen() ? tr("Un&freeze display")
+                                                    : tr("&Freeze display"));
+    } else {
+        m_actions.play->setText(m_player.isPlaying() ? tr("P&ause") : tr("Pl&ay"));
+    }
     if (m_showsPause != isAdvancing()) {
         m_showsPause = isAdvancing();
         m_actions.play->setIcon(
@@ -183,7 +195,7 @@ void HistoryController::refresh() {
 
 void HistoryController::refreshBanner() {
     const HistoryModel& history = m_bridge.history();
-    if (!history.cursor()) {
+    if (!history.cursor() && !m_bridge.isFrozen()) {
         m_banner->setMessage({});
         return;
     }
@@ -193,6 +205,14 @@ void HistoryController::refreshBanner() {
     setStyleProperty(*m_liveHeadline, "tone",
                      QLatin1String(live.isAlarm() ? "replayAlert" : "replay"));
     m_liveHeadline->setVisible(history.isGrowing() && live.isAvailable());
+    if (m_bridge.isFrozen()) {
+        m_banner->setMessage(
+            {Banner::Severity::Replay,
+             tr("Frozen at %1").arg(TextFormat::timeOfDay(m_bridge.status().clock().now())),
+             tr("%1 returns to the live view.")
+                 .arg(m_actions.play->shortcut().toString(QKeySequence::NativeText))});
+        return;
+    }
     const QString error = translatePhrase(m_bridge.historyBridge().replayError());
     m_banner->setMessage({Banner::Severity::Replay,
                           tr("Replay of %1").arg(TextFormat::dayAndTime(*history.cursor())),

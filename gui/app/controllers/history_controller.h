@@ -16,7 +16,8 @@ class WindowMenus;
 class WindowWidgets;
 
 /// Creates the time bar, the history banners and the playback actions of the History
-/// menu. Also moves the cursor when the user activates a finding or an event.
+/// menu, including Freeze display. Also moves the cursor when the user activates a finding or an
+/// event.
 class HistoryController final : public QObject {
     Q_OBJECT
 
@@ -32,6 +33,8 @@ private:
     /// Returns why the cursor cannot move forward, or an empty string.
     QString atEndReason() const;
     void connectPages();
+    /// Returns true if the pages show a running session, live or frozen.
+    bool canFreeze() const;
     /// Returns true if the pages advance, either live or during playback.
     bool isAdvancing() const;
     void togglePlayback();

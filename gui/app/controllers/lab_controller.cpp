@@ -1,5 +1,7 @@
 #include "gui/app/controllers/lab_controller.h"
 
+#include <algorithm>
+
 #include "gui/app/window/help_window.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/lab/lab_window.h"
@@ -54,6 +56,22 @@ QString LabController::open(const LabArguments& arguments) {
         return arguments.file.isEmpty() ? window.openFreeLab(overrides)
                                         : window.openFile(arguments.file, overrides);
     });
+}
+
+std::optional<std::size_t> LabController::findLesson(const QString& id) const {
+    const std::vector<LibraryLesson>& lessons = m_library.lessons();
+    const auto found = std::ranges::find(lessons, id, &LibraryLesson::id);
+    if (found == lessons.end()) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(found - lessons.begin());
+}
+
+void LabController::openLesson(const QString& id) {
+    if (const std::optional<std::size_t> index = findLesson(id)) {
+        showError(showWindow(
+            [index](LabWindow& window) { return window.openLesson(static_cast<int>(*index)); }));
+    }
 }
 
 void LabController::openFile(const QString& path) {

@@ -4,6 +4,7 @@
 #include <QString>
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "gui/app/platform/command_line.h"
 #include "gui/lab/lessons/lesson_library.h"
@@ -28,6 +29,11 @@ public:
     QString open(const LabArguments& arguments);
     /// Like open(), but shows the error.
     void openFile(const QString& path);
+    /// Returns the position in the course of the lesson with this LibraryLesson::id.
+    std::optional<std::size_t> findLesson(const QString& id) const;
+    QString formatLessonTitle(std::size_t index) const { return m_library.formatEntry(index); }
+    /// Does nothing if no lesson has this ID.
+    void openLesson(const QString& id);
     /// Returns null until the lab has been opened.
     LabWindow* window() const { return m_window.get(); }
 

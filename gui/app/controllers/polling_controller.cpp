@@ -61,10 +61,15 @@ void PollingController::addActions(WindowMenus& menus) {
                             reasonIf(!status.metrics().pollingState(),
                                      tr("Available only while connected to a real cluster"))});
     };
-    menus.add(
+    QAction* refreshNow = menus.add(
         section, {"actionRefresh", tr("Re&fresh now"), "F5", "restart"},
         [this] { m_bridge.pollNow(); },
         [&status, notPolling] { return firstReason({status.commandBlockReason(), notPolling()}); });
+    // In the demo, the key plays and pauses.
+    connect(&m_bridge, &SessionBridge::started, refreshNow,
+            [&status, refreshNow, key = refreshNow->shortcut()] {
+                refreshNow->setShortcut(status.isDemo() ? QKeySequence() : key);
+            });
     menus.add(
         section, {"actionPausePolling", tr("Pa&use polling"), "Shift+F5", "pause"},
         [this] { m_bridge.setPolling({.paused = !state().isPaused}); }, notPolling,

@@ -12,6 +12,7 @@
 #include "gui/app/controllers/capture_controller.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/demo_controller.h"
+#include "gui/app/controllers/demo_playback_controller.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/live_capture_controller.h"
 #include "gui/app/controllers/node_actions.h"
@@ -86,6 +87,7 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     new NodeActions(bridge, m_menus, m_widgets, m_navigator, *this);
     new WatchController(bridge, m_widgets.pages->nodes(), this);
     new DemoController(bridge, m_connections, m_menus, m_widgets, m_navigator, this);
+    new DemoPlaybackController(bridge, m_menus, m_widgets, m_lab, this);
     new PollingController(bridge, m_menus, m_widgets, this);
     new CaptureController(bridge, m_widgets, *this);
     new LiveCaptureController(bridge, m_menus, m_widgets, m_connections.joinPrompt(), *this);
@@ -286,7 +288,7 @@ void MainWindow::connectAlerts(bool persistent) {
         m_bridge.liveHeadline(), m_bridge.status(), *enabled, [this] { return m_title.name(); },
         persistent, *this);
     connect(alerts, &DesktopAlerts::windowRequested, this, [this](const QString& id) {
-        m_bridge.history().goLive();
+        m_bridge.goLive();
         m_navigator.showFinding(id);
     });
     connect(&m_bridge, &SessionBridge::findingChanged, alerts, &DesktopAlerts::handle);

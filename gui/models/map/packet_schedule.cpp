@@ -72,6 +72,7 @@ std::optional<MapPacket> MapPacket::fromCapture(const LoggedPacket& logged) {
         return std::nullopt;
     }
     MapPacket packet{.from = logged.fromName, .to = logged.toName, .kind = logged.summary.kind};
+    packet.summary = logged.summary.text;
     if (packet.kind > capture::PacketKind::PushPull) {
         packet.gossip = identifyGossip(logged);
     }

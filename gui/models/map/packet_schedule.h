@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "engine/base/phrase.h"
 #include "engine/base/time.h"
 #include "engine/capture/packet_kind.h"
 #include "gui/models/common/node_name.h"
@@ -31,6 +32,8 @@ struct MapPacket {
     /// one.
     std::optional<std::uint32_t> exchange{};
     bool isReply = false;
+    /// The line of the Packets page.
+    base::Phrase summary{};
 
     bool isDot() const { return label.isEmpty(); }
     bool isNewGossip() const { return gossip && !isDot(); }

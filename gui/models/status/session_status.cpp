@@ -68,6 +68,7 @@ const diagnosis::Product& ClusterProperties::product() const {
 SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {
     connect(&m_notices, &SessionNotices::failuresChanged, this, &SessionStatus::changed);
     connect(&m_clock, &SessionClock::replayingChanged, this, &SessionStatus::changed);
+    connect(&m_clock, &SessionClock::frozenChanged, this, &SessionStatus::changed);
 }
 
 bool SessionStatus::isMember() const {
@@ -95,7 +96,8 @@ QString SessionStatus::sourceBlockReason() const {
 }
 
 QString SessionStatus::commandBlockReason() const {
-    return m_clock.isReplaying() ? m_clock.replayReason() : sourceBlockReason();
+    const QString reason = m_clock.replayReason();
+    return reason.isEmpty() ? sourceBlockReason() : reason;
 }
 
 QString SessionStatus::readOnlyReason() const {

@@ -4,7 +4,6 @@
 #include <QTableView>
 #include <algorithm>
 
-#include "gui/models/common/wall_clock.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/state_counts.h"
@@ -62,10 +61,11 @@ ClusterPage::ClusterPage(const PageModels& models, QWidget* parent)
     bar.addTrailingWidget(m_map->controls());
 
     m_nodes->details().setHistory(models.history);
-    m_messages->composer().setNodeMatcher([this](const NodeFilter& filter, const NodeName& name) {
-        const NodeRecord* record = m_nodeModel.record(name);
-        return record != nullptr && filter.matches(*record, currentWallTime());
-    });
+    m_messages->composer().setNodeMatcher(
+        [this, &clock = models.status.clock()](const NodeFilter& filter, const NodeName& name) {
+            const NodeRecord* record = m_nodeModel.record(name);
+            return record != nullptr && filter.matches(*record, clock.now());
+        });
     m_messages->composer().setStateLookup([this](const NodeName& name) {
         const NodeRecord* record = m_nodeModel.record(name);
         return record != nullptr ? record->state() : MemberState::Unknown;

@@ -227,9 +227,12 @@ QString MessageInspector::describePayload() const {
 void MessageInspector::refresh() {
     m_title->setText(formatMessageTitle(*m_message));
     m_origin->setText(describeOrigin());
-    m_payload->setPayload(toByteArray(*m_message->payload),
-                          m_message->size() > 0 ? tr("Not recorded") : tr("Empty"), {},
-                          m_message->header->productId);
+    m_payload->setPayload(
+        toByteArray(*m_message->payload),
+        m_message->size() > 0
+            ? tr("Not recorded. Select “Store message payloads” in History settings.")
+            : tr("Empty"),
+        {}, m_message->header->productId);
     m_payload->setShortened(m_message->omitted > 0);
     m_payload->toolBar()->setVisible(!m_message->payload->empty());
     m_details->setText(describePayload());

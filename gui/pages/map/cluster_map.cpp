@@ -80,6 +80,10 @@ ClusterMap::ClusterMap(const PageModels& models, NodesPane& nodes, QWidget* pare
     connect(&models.status, &SessionStatus::changed, this, &ClusterMap::followSession);
     connect(&models.status.clock(), &SessionClock::replayingChanged, this,
             &ClusterMap::followSession);
+    const SessionClock* clock = &models.status.clock();
+    setAnimationClock([clock] { return clock->animationTime(); });
+    connect(clock, &SessionClock::frozenChanged, this, &ClusterMap::followClock);
+    connect(clock, &SessionClock::pausedChanged, this, &ClusterMap::followClock);
     connect(&models.packets, &PacketLogModel::stateChanged, this, &ClusterMap::followSession);
     connect(&models.packets, &PacketLogModel::modelReset, this, [this] { m_chosenTag.reset(); });
     connect(nodes.traits().filterBar, &FilterBar::filterChanged, this, &ClusterMap::refresh);
@@ -132,7 +136,20 @@ void ClusterMap::hideEvent(QHideEvent*) {
     m_isShown = false;
     m_refreshTimer.stop();
     disconnect(m_packetConnection);
-    clearPackets();
+    // The user can inspect a packet on another tab and return.
+    if (!isStill()) {
+        clearPackets();
+    }
+}
+
+void ClusterMap::followClock() {
+    const SessionClock& clock = m_models.status.clock();
+    setStill(clock.isFrozen() || clock.isPaused());
+    if (m_isShown) {
+        refresh();
+    } else if (!isStill()) {
+        clearPackets();
+    }
 }
 
 void ClusterMap::scheduleRefresh(std::chrono::milliseconds delay) {

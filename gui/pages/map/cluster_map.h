@@ -49,6 +49,7 @@ private:
     void followStates();
     void followCells(const QModelIndex& first, const QModelIndex& last);
     void followSession();
+    void followClock();
     bool hasOutdatedRtt() const;
     void updateSelection();
     /// Returns an empty string if the map shows packets.

@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <utility>
 
+#include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/motion_settings.h"
 #include "gui/widgets/style/theme.h"
@@ -26,7 +28,7 @@ constexpr std::chrono::milliseconds kMapDotInterval{50};
 constexpr std::chrono::milliseconds kMapStillInterval{300};
 constexpr int kMapTransitionMs = 450;
 
-base::Instant readAnimationClock() {
+base::Instant readSteadyClock() {
     return base::Instant(std::chrono::steady_clock::now().time_since_epoch());
 }
 
@@ -86,7 +88,7 @@ std::optional<qsizetype> findKeyTarget(const QList<PlacedNode>& targets, qsizety
 
 }  // namespace
 
-MapView::MapView(QWidget* parent) : QAbstractScrollArea(parent) {
+MapView::MapView(QWidget* parent) : QAbstractScrollArea(parent), m_clock(readSteadyClock) {
     setObjectName(QStringLiteral("mapView"));
     setAccessibleName(MapText::tr("Cluster map"));
     setFrameShape(QFrame::NoFrame);
@@ -146,6 +148,9 @@ void MapView::updateLayout() {
     m_scale = findMapScale(size, m_scene.map.nodes.size());
     m_scene.layout = layOutMap(m_scene.map, makeMapMetrics(size / m_scale, m_scene.host));
     invalidate();
+    if (m_isStill) {
+        advanceFrame();
+    }
     if (m_scene.layout.form != before) {
         m_transition.stop();
         Q_EMIT formChanged();
@@ -214,14 +219,14 @@ std::optional<QLineF> MapView::findRoute(const MapPacket& packet) const {
 }
 
 std::vector<PacketFlight> MapView::flights() const {
-    return m_schedule.listFlights(readAnimationClock());
+    return m_schedule.listFlights(m_clock());
 }
 
 void MapView::addPacket(const MapPacket& packet) {
     if (!findRoute(packet)) {
         return;
     }
-    m_schedule.add(packet, readAnimationClock());
+    m_schedule.add(packet, m_clock());
     if (!m_frameTimer.isActive()) {
         advanceFrame();
     }
@@ -232,17 +237,29 @@ void MapView::clearPackets() {
     advanceFrame();
 }
 
+void MapView::setAnimationClock(std::function<base::Instant()> clock) {
+    m_clock = std::move(clock);
+}
+
+void MapView::setStill(bool isStill) {
+    if (m_isStill != isStill) {
+        m_isStill = isStill;
+        advanceFrame();
+    }
+}
+
 void MapView::advanceFrame() {
     const auto repaintSprites = [this] {
         for (const PacketSprite& sprite : m_sprites) {
             viewport()->update(toViewport(sprite.bounds()));
         }
     };
-    const base::Instant now = readAnimationClock();
+    const base::Instant now = m_clock();
     const bool areNodesMoving = m_transition.state() == QAbstractAnimation::Running;
     const std::vector<PacketFlight> scheduled = m_schedule.listFlights(now);
     repaintSprites();
     m_sprites.clear();
+    m_spriteSummaries.clear();
     std::chrono::milliseconds interval = kMapDotInterval;
     for (const PacketFlight& flight : scheduled) {
         if (!flight.packet.isDot()) {
@@ -255,10 +272,11 @@ void MapView::advanceFrame() {
             sprite.avoidLabels(m_sprites);
             // A newer packet is painted first, so that its trail covers no older label.
             m_sprites.insert(m_sprites.begin(), sprite);
+            m_spriteSummaries.emplace_back(sprite.bounds(), flight.packet.summary);
         }
     }
     repaintSprites();
-    if (scheduled.empty()) {
+    if (scheduled.empty() || (m_isStill && !areNodesMoving)) {
         m_frameTimer.stop();
     } else {
         m_frameTimer.start(isMotionReduced() ? kMapStillInterval : interval);
@@ -333,6 +351,20 @@ std::optional<NodeName> MapView::findNodeAt(const QPoint& position) const {
     return std::nullopt;
 }
 
+QString MapView::describePosition(const QPoint& position) const {
+    if (const std::optional<NodeName> name = findNodeAt(position)) {
+        return describeNode(*name);
+    }
+    QStringList lines;
+    for (const auto& [bounds, summary] : m_spriteSummaries) {
+        // A moving packet would be gone before its tooltip has been read.
+        if (m_isStill && toViewport(bounds).contains(position)) {
+            lines << translatePhrase(summary);
+        }
+    }
+    return lines.join(u'\n');
+}
+
 QVariant MapView::inputMethodQuery(Qt::InputMethodQuery query) const {
     if (query == Qt::ImCursorRectangle && m_current) {
         return findNodeRect(*m_current);
@@ -383,9 +415,9 @@ bool MapView::viewportEvent(QEvent* event) {
         return QAbstractScrollArea::viewportEvent(event);
     }
     const auto* help = static_cast<QHelpEvent*>(event);
-    const std::optional<NodeName> name = findNodeAt(help->pos());
-    QToolTip::showText(help->globalPos(),
-                       name ? TextFormat::toolTip(describeNode(*name)) : QString(), viewport());
+    const QString text = describePosition(help->pos());
+    QToolTip::showText(help->globalPos(), text.isEmpty() ? text : TextFormat::toolTip(text),
+                       viewport());
     return true;
 }
 

@@ -5,7 +5,9 @@
 #include <QPixmap>
 #include <QTimer>
 #include <QVariantAnimation>
+#include <functional>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "gui/pages/map/map_painter.h"
@@ -30,7 +32,14 @@ public:
     /// Ignores a packet with an end that is not shown, or whose peers are all filtered out.
     void addPacket(const MapPacket& packet);
     void clearPackets();
+    /// Replaces the steady clock with which the packets move.
+    void setAnimationClock(std::function<base::Instant()> clock);
+    /// While still, the packets keep their places and no frames are drawn.
+    void setStill(bool isStill);
+    bool isStill() const { return m_isStill; }
     std::vector<PacketFlight> flights() const;
+    /// Returns plain text about the node or the packets at a position in the viewport.
+    QString describePosition(const QPoint& position) const;
 
     /// Returns an empty rectangle if the node is not shown.
     QRect findNodeRect(const NodeName& name) const;
@@ -78,7 +87,11 @@ private:
     QHash<NodeName, QPointF> m_origins;
     PacketSchedule m_schedule;
     std::vector<PacketSprite> m_sprites;
+    /// The bounds of each sprite, and the summary of its packet.
+    std::vector<std::pair<QRectF, base::Phrase>> m_spriteSummaries;
     QTimer m_frameTimer;
+    std::function<base::Instant()> m_clock;
+    bool m_isStill = false;
 };
 
 }  // namespace swimscope::gui

@@ -108,8 +108,7 @@ private Q_SLOTS:
         window().resize(1024, 600);
         QTRY_COMPARE(window().width(), 1024);
         QVERIFY2(m_fixture->find<QWidget>("historyBar").isHidden(), "The pages are live");
-        QVERIFY(m_fixture->action("actionPlay").isEnabled());
-        m_fixture->action("actionPlay").trigger();
+        m_fixture->bridge->history().seek(swimscope::base::WallTime::max());
         QTRY_VERIFY(m_fixture->find<QWidget>("historySlider").width() >= 220);
     }
 
