@@ -346,7 +346,7 @@ std::string PictureLabels::describeStatus(HostId host) const {
         case ProcessState::Left:
             return m_translate(phrase("stopped"));
         case ProcessState::Suspended:
-            return m_translate(phrase("suspended"));
+            return m_translate(phrase("frozen"));
         case ProcessState::Slow:
             return m_translate(phrase("slow"));
         case ProcessState::NotStarted:

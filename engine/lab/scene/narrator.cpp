@@ -8,8 +8,11 @@
 #include "engine/lab/scene/member_entries.h"
 #include "engine/lab/scene/narration_text.h"
 #include "engine/lab/scene/packet_decoder.h"
+#include "engine/swim/captions.h"
 
 namespace swimscope::lab {
+
+namespace captions = swim::captions;
 
 using base::formatDuration;
 using base::phrase;
@@ -157,9 +160,7 @@ void Narrator::narrateJoin(HostId host, const swim::Event& event) {
         return;
     }
     if (const HostId seed = m_cluster.findSender(done->peer); seed != kNoHost) {
-        add(MomentKind::Join, host,
-            phrase("{0} joins by exchanging member lists with {1} in a push/pull.", nameOf(host),
-                   nameOf(seed)));
+        add(MomentKind::Join, host, captions::describeJoin(nameOf(host), nameOf(seed)));
     }
 }
 
@@ -179,8 +180,7 @@ void Narrator::narratePing(const Packet& packet) {
     }
     Phrase text;
     if (!isResponsive(packet.to)) {
-        text = phrase("{0} probes one node per protocol period, and now pings {1}.",
-                      nameOf(packet.from), nameOf(packet.to));
+        text = captions::describePing(nameOf(packet.from), nameOf(packet.to));
     } else if (packet.lostAt) {
         text =
             phrase("{0} pings {1}, but the ping is lost.", nameOf(packet.from), nameOf(packet.to));
@@ -205,9 +205,8 @@ void Narrator::narrateTimeout(HostId host) {
     m_story->subject = probe->target;
     m_story->prober = host;
     add(MomentKind::MissedAck, host,
-        phrase("{0} has received no ack from {1} within {2}. The cause could be the node or only "
-               "the link.",
-               nameOf(host), nameOf(probe->target), formatDuration(probe->timeout - probe->start)));
+        captions::describeMissedAck(nameOf(host), nameOf(probe->target),
+                                    probe->timeout - probe->start));
 }
 
 void Narrator::narratePingReqs(const Packet& first) {
@@ -231,10 +230,8 @@ void Narrator::narratePingReqs(const Packet& first) {
         names.push_back(nameOf(helper));
     }
     add(MomentKind::PingReq, first.from,
-        phrase(
-            "{0} sends a ping-req to {1}. A ping-req asks a helper to ping {2} and relay the ack.",
-            nameOf(first.from), base::formatList(names), nameOf(first.target)),
-        {}, std::move(ids));
+        captions::describePingReqs(nameOf(first.from), names, nameOf(first.target)), {},
+        std::move(ids));
 }
 
 void Narrator::narrateRelayedAck(const Packet& packet) {
@@ -275,9 +272,7 @@ void Narrator::narrateProbeResult(HostId host, const swim::Event& event) {
 Phrase Narrator::describeLateAck(HostId host, swim::ProbeKind kind) const {
     const std::string& subject = nameOf(m_story->subject);
     if (kind == swim::ProbeKind::Stream) {
-        return phrase(
-            "{0} has received an ack from {1} only for its TCP ping. The probe still succeeds.",
-            nameOf(host), subject);
+        return captions::describeTcpAck(nameOf(host), subject);
     }
     for (const Packet& packet : m_recorder.packets()) {
         const bool hasArrived =
@@ -289,10 +284,7 @@ Phrase Narrator::describeLateAck(HostId host, swim::ProbeKind kind) const {
                 nameOf(host), subject, nameOf(packet.from));
         }
     }
-    return phrase(
-        "{0} receives the ack of {1} late, but within the protocol period. The probe still "
-        "succeeds.",
-        nameOf(host), subject);
+    return captions::describeLateAck(nameOf(host), subject);
 }
 
 void Narrator::narrateMembership(HostId host, const swim::Event& event) {
@@ -310,37 +302,19 @@ void Narrator::narrateMembership(HostId host, const swim::Event& event) {
         m_cluster.host(host).config().options.suspicionMaxTimeoutMult > 1;
     if (confirmed && hasDynamicTimeout && isSubject(confirmed->member)) {
         add(MomentKind::Confirmation, host,
-            phrase(
-                "{0} also suspects {1}. Each such confirmation shortens Lifeguard's timer: at most "
-                "{2} remain on {3}.",
-                confirmed->from, subject,
-                formatDuration(confirmed->deadline - m_cluster.now(), base::DurationStyle::Seconds),
-                nameOf(host)),
+            captions::describeConfirmation(confirmed->from, subject,
+                                           confirmed->deadline - m_cluster.now(), nameOf(host)),
             {.incarnation = confirmed->member.incarnation});
     }
     if (const auto* died = std::get_if<swim::NodeDied>(&event); isOrigin(died)) {
-        const Phrase text = isResponsive(m_story->subject)
-                                ? phrase(
-                                      "No refutation has reached {0} in time. {0} declares {1} "
-                                      "dead, although {1} is running.",
-                                      nameOf(host), subject)
-                                : phrase(
-                                      "The suspicion timer of {0} expires without a refutation. "
-                                      "{0} declares {1} dead.",
-                                      nameOf(host), subject);
+        const Phrase text =
+            captions::describeDeath(nameOf(host), subject, isResponsive(m_story->subject));
         add(MomentKind::Death, host, text, {.incarnation = died->member.incarnation});
     }
     const auto* refuted = std::get_if<swim::SelfRefuted>(&event);
     if (refuted && host == m_story->subject) {
-        const Phrase text = refuted->suspectedBy.empty()
-                                ? phrase(
-                                      "{0} refutes a stale entry for itself: it announces “alive” "
-                                      "with the higher incarnation {1}.",
-                                      subject, refuted->incarnation)
-                                : phrase(
-                                      "{0} refutes a report of its failure: it announces “alive” "
-                                      "with the higher incarnation {1}.",
-                                      subject, refuted->incarnation);
+        const Phrase text = captions::describeRefutation(subject, refuted->incarnation,
+                                                         refuted->suspectedBy.empty());
         add(MomentKind::Refutation, host, text, {.incarnation = refuted->incarnation});
     }
 }
@@ -349,17 +323,8 @@ Phrase Narrator::describeSuspicion(HostId host, base::Instant deadline) const {
     const bool hasFailedProbe = std::ranges::any_of(m_events, [host](const auto& item) {
         return item.first == host && std::holds_alternative<swim::ProbeFailed>(item.second);
     });
-    const std::string& subject = nameOf(m_story->subject);
-    const Phrase timeout = formatDuration(deadline - m_cluster.now(), base::DurationStyle::Seconds);
-    if (hasFailedProbe) {
-        return phrase(
-            "{0} has no ack at the end of its protocol period. {0} suspects {1}, which has {2} to "
-            "refute.",
-            nameOf(host), subject, timeout);
-    }
-    return phrase(
-        "A push/pull lists {1} as suspect or dead. {0} suspects {1}, which has {2} to refute.",
-        nameOf(host), subject, timeout);
+    return captions::describeSuspicion(nameOf(host), nameOf(m_story->subject),
+                                       deadline - m_cluster.now(), hasFailedProbe);
 }
 
 void Narrator::narrateMessage(const Packet& packet) {
@@ -382,8 +347,7 @@ void Narrator::narrateDelivery(HostId host, const swim::Event& event) {
     const auto* message = std::get_if<swim::MessageReceived>(&event);
     if (send && message && message->bytes == send->bytes) {
         add(MomentKind::Delivery, host,
-            phrase("{0} receives “{1}” and passes it to the application.", nameOf(host),
-                   base::asText(send->bytes)));
+            captions::describeDelivery(nameOf(host), base::asText(send->bytes)));
         close();
     }
 }
@@ -442,13 +406,10 @@ void Narrator::narrateSpread(const Spread& spread) {
         }
         return;
     }
-    Phrase text = phrase("“{0}” has reached {1} of {2} nodes in {3}. The spread is complete.", name,
-                         count, spread.nodeCount, time);
-    if (count < spread.nodeCount) {
-        text = phrase(
-            "“{0}” has reached {1} of {2} nodes in {3}. The rest are unreachable or suspended.",
-            name, count, spread.nodeCount, time);
-    } else if (spread.entry && isStoryOf<sim::Restart>() && latest->second.at == m_story->start) {
+    Phrase text =
+        captions::describeSpread(name, count, spread.nodeCount, latest->second.at - spread.start);
+    const bool isImmediate = count >= spread.nodeCount && latest->second.at == m_story->start;
+    if (isImmediate && spread.entry && isStoryOf<sim::Restart>()) {
         text = phrase("All nodes still list {0} as alive. No node has detected the restart.",
                       nameOf(m_story->subject));
     }
@@ -472,14 +433,12 @@ Phrase Narrator::describeResult() const {
     const std::string& subject = nameOf(m_story->subject);
     const auto* send = std::get_if<sim::SendText>(&m_story->fault);
     if (send && !hasNarrated(MomentKind::Delivery)) {
-        return phrase("{0} has not received “{1}”.", nameOf(send->to), base::asText(send->bytes));
+        return captions::describeMissingDelivery(nameOf(send->to), base::asText(send->bytes));
     }
     const std::optional<Spread> spread = m_recorder.spreads().findSpread(m_story->subject);
     if (isStoryOf<sim::BroadcastText>() && spread && !spread->entry) {
-        return phrase(
-            "“{0}” has reached only {1} of {2} nodes. RetransmitMult limits how often each node "
-            "sends it.",
-            spread->text, spread->receipts.size(), spread->nodeCount);
+        return captions::describeLimitedSpread(spread->text, spread->receipts.size(),
+                                               spread->nodeCount);
     }
     if (isAwaitingJoin()) {
         return phrase("{0} has not been able to join: no push/pull has completed.", subject);
@@ -487,14 +446,7 @@ Phrase Narrator::describeResult() const {
     const std::size_t alive = countEntries(swim::State::Alive);
     const std::size_t total = alive + countEntries(swim::State::Dead) +
                               countEntries(swim::State::Left) + countEntries(std::nullopt);
-    if (alive < total && isResponsive(m_story->subject)) {
-        return phrase(
-            "{0} is running, but is listed as alive by {1} of {2} peers. The rest do not probe "
-            "{0}. A join can repair their lists.",
-            subject, alive, total);
-    }
-    return phrase("No node suspects {0} now. It is listed as alive by {1} of {2} peers.", subject,
-                  alive, total);
+    return captions::describeResult(subject, isResponsive(m_story->subject), alive, total);
 }
 
 void Narrator::add(MomentKind kind, HostId actor, Phrase text, const Entry& update,

@@ -90,7 +90,7 @@ FreeLabBar::FreeLabBar(PlayerDriver& driver, QWidget* parent) : QFrame(parent), 
     m_actions->setMenu(m_menu);
     QPushButton* add = addButton("labAdd", SceneLabels::nameAction(sim::AddHost{}, {}));
     QPushButton* heal = addButton("labHeal", SceneLabels::nameAction(sim::Heal{}, {}));
-    heal->setToolTip(tr("Repair all links, and resume all slow and suspended nodes"));
+    heal->setToolTip(tr("Repair all links, and resume all slow and frozen nodes"));
     m_undo = addButton("labUndo", tr("Undo"));
     m_back = addButton("labBackToLesson", tr("Back to lesson"));
     m_back->hide();

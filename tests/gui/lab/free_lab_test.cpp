@@ -372,8 +372,8 @@ private Q_SLOTS:
         QTest::addColumn<int>("count");
         QTest::newRow("leave") << "Make n1 leave"
                                << "n1: left" << 4;
-        QTest::newRow("suspend") << "Suspend n1"
-                                 << "suspended" << 1;
+        QTest::newRow("freeze") << "Freeze n1"
+                                << "frozen" << 1;
         QTest::newRow("slow") << "Slow n1 down by 0.3 s"
                               << "slow" << 1;
         QTest::newRow("partition") << "Partition n1 from the rest"
@@ -401,8 +401,8 @@ private Q_SLOTS:
         QCOMPARE(m_lab->labels().count(label), 0);
     }
 
-    void suspendedNodeShowsItsUnreadPackets() {
-        QVERIFY(m_lab->act("Suspend n1"));
+    void frozenNodeShowsItsUnreadPackets() {
+        QVERIFY(m_lab->act("Freeze n1"));
         QVERIFY(m_lab->runFor(3s));
         QCOMPARE(m_lab->labels().filter("unread packets: ").size(), 1);
         QVERIFY(m_lab->act("Resume n1"));
