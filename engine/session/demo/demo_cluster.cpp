@@ -117,6 +117,8 @@ struct DemoNetwork {
     bool isPartitioned = false;
     /// The subject of the captions after heal().
     std::string lastImpaired = kDemoIdentities.front().name;
+    /// The session's local node, once the user has caused a fault in it.
+    DemoNode localNode;
     std::thread thread;
 };
 
@@ -152,9 +154,12 @@ std::vector<NarratedNode> DemoNetwork::listMembers() const {
                 member.state == swim::State::Alive || member.state == swim::State::Suspect;
             const bool isNew = std::ranges::count(members, member.name(), &NarratedNode::name) == 0;
             if (isLive && isNew && members.size() < hosts.size() + kMaxDemoGuests) {
+                const bool hasFault =
+                    member.name() == localNode.name && localNode.state != DemoNode::State::Running;
                 members.push_back({.name = std::string(member.name()),
                                    .address = member.identity->address(),
                                    .isGuest = true,
+                                   .isResponsive = !hasFault,
                                    .isCutOff = isPartitioned});
             }
         }
@@ -260,6 +265,7 @@ public:
     void setSlowMotion(bool isSlowMotion) override;
     void step() override;
     void followMessage(DemoMessage message) override;
+    void followLocalNode(const std::string& name, DemoNode::State state) override;
     bool isRelaying() const override;
     bool canStopRelaying() const override { return !usesSerfProtocol(m_network->settings.app); }
     void setRelaying(bool isEnabled) override;
@@ -316,6 +322,25 @@ void LoopbackCluster::step() {
 void LoopbackCluster::followMessage(DemoMessage message) {
     m_network->call([&] {
         m_network->player.followMessage(std::move(message), m_network->relays.isEnabled());
+    });
+}
+
+void LoopbackCluster::followLocalNode(const std::string& name, DemoNode::State state) {
+    m_network->call([&] {
+        const bool wasFrozen = m_network->localNode.state == DemoNode::State::Frozen;
+        m_network->localNode.name = name;
+        m_network->localNode.state = state;
+        DemoPlayer& player = m_network->player;
+        if (state != DemoNode::State::Running) {
+            player.followNode(name, DemoNarrator::Plot::Fault, captionDemoFault(name, state));
+        } else if (wasFrozen) {
+            player.followNode(
+                name, DemoNarrator::Plot::Repair,
+                {DemoCaption::Topic::Suspicion, swim::captions::describeResume(name)});
+        } else {
+            player.followNode(name, DemoNarrator::Plot::Start,
+                              {DemoCaption::Topic::Join, swim::captions::describeStart(name)});
+        }
     });
 }
 

@@ -83,6 +83,8 @@ public:
     virtual void step() = 0;
     /// Makes the captions follow a message. Each fault and repair does the same for its node.
     virtual void followMessage(DemoMessage message) = 0;
+    /// Makes the captions follow the session's local node, which is now Killed, Frozen or Running.
+    virtual void followLocalNode(const std::string& name, DemoNode::State state) = 0;
 
     /// Returns true if the nodes gossip a received broadcast again, which is the default.
     virtual bool isRelaying() const = 0;

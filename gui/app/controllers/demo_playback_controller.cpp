@@ -90,6 +90,8 @@ DemoPlaybackController::DemoPlaybackController(SessionBridge& bridge, WindowMenu
     connect(&bridge, &SessionBridge::sessionDestroyed, this,
             &DemoPlaybackController::followSession);
     connect(&bridge.status(), &SessionStatus::changed, this, &DemoPlaybackController::refresh);
+    connect(&bridge.status(), &SessionStatus::changed, this,
+            &DemoPlaybackController::followLocalNode);
     m_bar->hide();
     onWidgetEvents(*m_bar, {QEvent::Show, QEvent::Hide}, [this] {
         // Queued, because the window also hides the bar while it is being destroyed.
@@ -104,12 +106,32 @@ void DemoPlaybackController::followSession() {
     m_step->setShortcut(isDemo ? QKeySequence(PlaybackButtons::kStepKey) : QKeySequence());
     m_bar->setVisible(isDemo);
     m_playback = {};
+    m_localState = session::DemoNode::State::Running;
     if (isDemo) {
         m_timer.start(kPlaybackPollInterval);
     } else {
         m_timer.stop();
     }
     refresh();
+}
+
+void DemoPlaybackController::followLocalNode() {
+    using Kind = events::ConnectionState::Kind;
+    using State = session::DemoNode::State;
+    const SessionStatus& status = m_bridge.status();
+    const Kind kind = status.connectionState().kind;
+    const bool staysJoined = !status.isObserving() && kind != Kind::Leaving && kind != Kind::Left;
+    if (m_bridge.demoCluster() == nullptr || !status.nodeName() || !staysJoined) {
+        return;
+    }
+    State state = State::Running;
+    if (status.hasLocalFault()) {
+        state = kind == Kind::Crashed ? State::Killed : State::Frozen;
+    }
+    if (state != m_localState) {
+        m_localState = state;
+        m_bridge.demoCluster()->followLocalNode(status.nodeName()->wireBytes(), state);
+    }
 }
 
 void DemoPlaybackController::poll() {

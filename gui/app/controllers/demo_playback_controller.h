@@ -3,7 +3,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "engine/session/demo/demo_caption.h"
+#include "engine/session/demo/demo_cluster.h"
 
 class QAction;
 
@@ -31,6 +31,8 @@ private:
     /// another program makes contact.
     void poll();
     void refresh();
+    /// Passes a change of the local node's fault to the captions.
+    void followLocalNode();
     void togglePlaying();
     void step();
     QString findBlockReason() const;
@@ -47,6 +49,7 @@ private:
     QAction* m_step = nullptr;
     QTimer m_timer;
     session::DemoPlayback m_playback;
+    session::DemoNode::State m_localState = session::DemoNode::State::Running;
 };
 
 }  // namespace swimscope::gui

@@ -183,6 +183,7 @@ public:
     void setSlowMotion(bool isSlowMotion) override { m_playback.isSlowMotion = isSlowMotion; }
     void step() override { m_playback.isPlaying = false; }
     void followMessage(session::DemoMessage) override {}
+    void followLocalNode(const std::string&, session::DemoNode::State) override {}
     bool canAddNode() const override { return false; }
     base::Status addNode() override { return base::Error{base::verbatim("No further node")}; }
     base::Status resume(const std::string& name) override {

@@ -81,6 +81,19 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
+    void narratesAndReportsACrashOfTheLocalNode() {
+        QAction& crash = m_fixture->action("actionCrashLocalNode");
+        QTRY_VERIFY(crash.isVisible());
+        crash.trigger();
+        QTRY_VERIFY(caption().startsWith("scope crashes"));
+        QTRY_VERIFY_WITH_TIMEOUT(stateOf("scope") == MemberState::Dead, kTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(bridge().liveHeadline().isAlarm(), kTimeoutMs);
+        QCOMPARE(crash.text(), "Restart");
+        crash.trigger();
+        QTRY_VERIFY(caption().startsWith("scope starts"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->aliveCount(), 7, kTimeoutMs);
+    }
+
     void stepsFromAKillToTheDeath() {
         QCOMPARE(caption(), "Kill a node and watch the others find out.");
         QVERIFY(m_fixture->find<QLabel>("demoCaption").mapToGlobal(QPoint()).y() >=
