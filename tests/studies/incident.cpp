@@ -477,7 +477,7 @@ void IncidentRunner::checkStatus(const diagnosis::ClusterStatus& status) {
         }
     }
     for (const diagnosis::MemberStatus& member : status.members) {
-        if (member.isSwimscopeNode() || member.verdict() == Verdict::Left ||
+        if (member.isVisitor() || member.verdict() == Verdict::Left ||
             status.successors.contains(member.name())) {
             continue;
         }

@@ -128,7 +128,7 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
         app_protocols::readClusterRole(node.versions) != app_protocols::ClusterRole::None;
     evaluation.role = isInSwimscopeCluster ? app_protocols::describeSwimscope(meta)
                                            : products::all().describeMember(meta);
-    evaluation.isSwimscopeNode = evaluation.role->isSwimscope && !isInSwimscopeCluster;
+    evaluation.isVisitor = evaluation.role->isSwimscope && !isInSwimscopeCluster;
     for (const auto& [incarnation, state, author] : node.reports) {
         if (incarnation == node.incarnation && state == NodeState::Suspect) {
             evaluation.suspectedBy.push_back(author);

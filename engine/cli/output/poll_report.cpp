@@ -293,8 +293,7 @@ bool PollReport::isResultComplete() const {
     // A Swimscope node in a program's cluster answers only the polls of members.
     const auto isOfSwimscopeNode = [this](const auto& entry) {
         const diagnosis::MemberStatus* node = m_results.status->find(entry.second.name);
-        return node != nullptr && node->isSwimscopeNode() &&
-               node->verdict() == diagnosis::Verdict::Alive;
+        return node != nullptr && node->isVisitor() && node->verdict() == diagnosis::Verdict::Alive;
     };
     switch (m_options.subcommand) {
         case PollSubcommand::Members:

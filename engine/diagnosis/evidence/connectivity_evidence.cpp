@@ -385,7 +385,7 @@ private:
         constexpr Facts kSeparatingFaults{Fact::MinorityKey, Fact::AddressContested,
                                           Fact::AddressInvalid, Fact::RespondsElsewhere};
         for (const std::string& name : group) {
-            if (!isSwimscopeNode(m_snapshot, name) &&
+            if (!isVisitor(m_snapshot, name) &&
                 !m_evidence.factsOf(m_snapshot, name).hasAny(kSeparatingFaults)) {
                 return findStatus(m_snapshot, name);
             }
@@ -637,7 +637,7 @@ private:
         for (const NodeEvidence* peer :
              m_evidence.nodesWith({}, {Fact::ReachedByPeers, Fact::AddressContested})) {
             const MemberHistory& history = *peer->status.history();
-            if (peer->status.verdict() != Verdict::Alive || peer->status.isSwimscopeNode()) {
+            if (peer->status.verdict() != Verdict::Alive || peer->status.isVisitor()) {
                 continue;
             }
             const bool hasJustFallenSilent =
@@ -658,8 +658,7 @@ private:
         if (status.wasEverListed() || entry.reach) {
             return false;
         }
-        const bool isAbsenceExpected = status.verdict() == Verdict::Left ||
-                                       status.isSwimscopeNode() ||
+        const bool isAbsenceExpected = status.verdict() == Verdict::Left || status.isVisitor() ||
                                        entry.facts.has(Fact::HasSuccessor);
         const bool hasFailed =
             status.verdict() == Verdict::Dead || status.serfStatus() == SerfStatus::Failed;
@@ -695,7 +694,7 @@ private:
             }
             const Verdict verdict = entry.status.verdict();
             const bool isMarkedDown = verdict == Verdict::Dead || verdict == Verdict::Suspect;
-            if (!isMarkedDown || entry.status.isSwimscopeNode()) {
+            if (!isMarkedDown || entry.status.isVisitor()) {
                 continue;
             }
             entry.facts.add(Fact::AddressUnknown,
@@ -743,7 +742,7 @@ private:
 bool canTestLinks(const ClusterSnapshot& snapshot, const Evidence& evidence,
                   const std::string& name) {
     const MemberStatus* status = findStatus(snapshot, name);
-    if (!status || status->isSwimscopeNode()) {
+    if (!status || status->isVisitor()) {
         return false;
     }
     const Reachability* reach = snapshot.reachability().find(name);

@@ -151,7 +151,7 @@ enum class Fact : std::uint8_t {
 
     // Life cycle (evidence/lifecycle_evidence.cpp).
     VerdictDead,       ///< The node's verdict is Dead.
-    IsSwimscope,       ///< The node is run by a Swimscope instance.
+    IsVisitor,         ///< The node is run by a Swimscope instance.
     Answers,           ///< The node recently accepted a connection or sent a response of any kind.
     ProcessExited,     ///< The node's port is closed or has another owner, and it sends no acks.
     HostSilent,        ///< The node's host does not respond, and FailedTogether is absent.

@@ -126,7 +126,7 @@ const NodeEvidence* findNodeOnThisHost(const ClusterSnapshot& snapshot, const Ev
         const base::Endpoint address = node->status.address();
         const bool isLocal =
             !address.ip.isLoopback() && snapshot.reachability().isOnThisHost(address);
-        if (isLocal && node->reach->respondsAsAdvertised() && !node->status.isSwimscopeNode()) {
+        if (isLocal && node->reach->respondsAsAdvertised() && !node->status.isVisitor()) {
             return node;
         }
     }

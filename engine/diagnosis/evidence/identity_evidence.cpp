@@ -15,7 +15,7 @@ namespace swimscope::diagnosis {
 namespace {
 
 bool isComparable(const MemberStatus& status) {
-    if (status.isSwimscopeNode() || status.verdict() == Verdict::Left) {
+    if (status.isVisitor() || status.verdict() == Verdict::Left) {
         return false;
     }
     return status.wasEverListed() ||
@@ -38,7 +38,7 @@ bool wasRunningAfter(const MemberStatus& status, base::Instant time) {
 std::vector<base::IpAddress> listVerifiedAddresses(const Evidence& evidence) {
     std::vector<base::IpAddress> verified;
     for (const auto& [member, node] : evidence.nodes) {
-        if (node.reach && node.reach->respondsAsAdvertised() && !node.status.isSwimscopeNode()) {
+        if (node.reach && node.reach->respondsAsAdvertised() && !node.status.isVisitor()) {
             verified.push_back(node.status.address().ip);
         }
     }
@@ -236,8 +236,7 @@ void addClusterAddressFacts(const Observations& observed, Evidence& evidence) {
     const base::Instant now = observed.snapshot.now();
     std::vector<NodeEvidence*> elsewhere;
     for (auto& [member, node] : evidence.nodes) {
-        if (!node.reach || node.status.isSwimscopeNode() ||
-            !observed.snapshot.isResponding(member)) {
+        if (!node.reach || node.status.isVisitor() || !observed.snapshot.isResponding(member)) {
             continue;
         }
         const std::optional<base::Endpoint>& address = node.reach->unadvertisedAddress();

@@ -93,7 +93,7 @@ bool isFailureConfirmed(const ClusterSnapshot& snapshot, const NodeEvidence& nod
 void addRestartFacts(base::Instant now, Evidence& evidence) {
     for (auto& [member, node] : evidence.nodes) {
         const MemberHistory& history = *node.status.history();
-        if (node.facts.hasAny({Fact::IsSwimscope, Fact::SharedAddress, Fact::HasSuccessor})) {
+        if (node.facts.hasAny({Fact::IsVisitor, Fact::SharedAddress, Fact::HasSuccessor})) {
             continue;
         }
         const auto isRestart = [now](const Absence& absence) {
@@ -184,7 +184,7 @@ std::optional<base::Instant> findOldestJoin(const ClusterSnapshot& snapshot) {
 std::optional<base::Instant> findHandoverTime(const NodeEvidence& node,
                                               std::optional<base::Instant> oldestJoin) {
     const auto& absence = node.status.history()->currentAbsence;
-    if (!absence || node.facts.hasAny({Fact::Answers, Fact::IsSwimscope})) {
+    if (!absence || node.facts.hasAny({Fact::Answers, Fact::IsVisitor})) {
         return std::nullopt;
     }
     // A whole cluster can start again under new names, after a pause of any length.
@@ -218,8 +218,7 @@ void addSuccessorFacts(const Observations& observed, Evidence& evidence) {
     std::multimap<base::Instant, const MemberStatus*> joined;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        const bool isNewPeer =
-            status.joinedAt() && status.wasEverListed() && !status.isSwimscopeNode();
+        const bool isNewPeer = status.joinedAt() && status.wasEverListed() && !status.isVisitor();
         if (isNewPeer && !successors.contains(status.name())) {
             joined.emplace(*status.joinedAt(), &status);
         }
@@ -263,7 +262,7 @@ void collectLifecycleEvidence(const Observations& observed, Evidence& evidence) 
     for (auto& [member, node] : evidence.nodes) {
         const Verdict verdict = node.status.verdict();
         node.facts.add(Fact::VerdictDead, verdict == Verdict::Dead);
-        node.facts.add(Fact::IsSwimscope, node.status.isSwimscopeNode());
+        node.facts.add(Fact::IsVisitor, node.status.isVisitor());
         addContactFacts(snapshot, evidence.cluster, node);
         node.facts.add(Fact::ProcessSilent, isProcessSilent(node.facts));
         node.facts.add(Fact::FailureConfirmed, hasBaseline && isFailureConfirmed(snapshot, node));

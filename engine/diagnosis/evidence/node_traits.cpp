@@ -50,7 +50,7 @@ TraitIndex::TraitIndex(const Observations& observed) : m_observed(observed) {
     std::size_t total = 0;
     for (std::size_t member = 0; member < observed.snapshot.memberCount(); ++member) {
         const MemberStatus& status = observed.snapshot.status(member);
-        if (status.verdict() == Verdict::Left || status.isSwimscopeNode()) {
+        if (status.verdict() == Verdict::Left || status.isVisitor()) {
             continue;
         }
         ++total;

@@ -31,8 +31,7 @@ public:
             addOverloadFacts();
         }
         for (auto& [member, node] : m_evidence.nodes) {
-            if (node.reach && node.status.verdict() != Verdict::Left &&
-                !node.status.isSwimscopeNode()) {
+            if (node.reach && node.status.verdict() != Verdict::Left && !node.status.isVisitor()) {
                 addPollFacts(node);
                 addPathFacts(node);
                 if (m_evidence.cluster.has(Fact::AllPathsLossy) &&
@@ -65,7 +64,7 @@ private:
         const MemberStatus* status = findStatus(m_snapshot, name);
         const Reachability* reach = m_snapshot.reachability().find(name);
         const bool isAlivePeer =
-            status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode();
+            status && status->verdict() == Verdict::Alive && !status->isVisitor();
         const bool isContactUncertain =
             reach && (reach->isUnresponsive() || reach->hasAmbiguousAddress());
         return isAlivePeer && !isContactUncertain;

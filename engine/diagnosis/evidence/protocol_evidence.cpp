@@ -73,8 +73,7 @@ void collectProtocolEvidence(const Observations& observed, Evidence& evidence) {
     ProtocolEvidenceCollector collector(observed, evidence);
     for (auto& [member, node] : evidence.nodes) {
         const bool isPollFailing = node.reach && node.reach->isFetchFailing();
-        if (isPollFailing && node.status.verdict() != Verdict::Left &&
-            !node.status.isSwimscopeNode()) {
+        if (isPollFailing && node.status.verdict() != Verdict::Left && !node.status.isVisitor()) {
             node.facts = node.facts | collector.examine(std::string(node.name()), *node.reach);
         }
     }

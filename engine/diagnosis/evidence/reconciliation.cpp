@@ -47,8 +47,7 @@ bool isOutsideCluster(const Observations& observed, std::size_t member) {
     std::set<std::size_t> earlierGroups;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
         const MemberStatus* node = findStatus(snapshot, snapshot.responderName(responder));
-        if (node && !node->isSwimscopeNode() &&
-            node->joinedAt() < snapshot.status(member).joinedAt()) {
+        if (node && !node->isVisitor() && node->joinedAt() < snapshot.status(member).joinedAt()) {
             earlierGroups.insert(observed.partitions.groupIndex(responder));
         }
     }

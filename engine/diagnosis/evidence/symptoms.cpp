@@ -89,14 +89,14 @@ public:
 
     std::vector<Symptom> collect() {
         for (std::size_t responder = 0; responder < m_snapshot.responderCount(); ++responder) {
-            if (isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder))) {
+            if (isVisitor(m_snapshot, m_snapshot.responderName(responder))) {
                 ++m_swimscopeObservers;
             }
         }
         for (const std::size_t member : m_snapshot.nontrivialRows()) {
             m_member = member;
             const MemberStatus& status = m_snapshot.status(m_member);
-            if (!status.isSwimscopeNode()) {
+            if (!status.isVisitor()) {
                 checkReportedStates(status);
                 checkReachability(status);
             }
@@ -152,7 +152,7 @@ private:
         }
         const ObserversByState sides = m_snapshot.observersByState(m_member);
         const auto isMonitor = [this](std::size_t responder) {
-            return isSwimscopeNode(m_snapshot, m_snapshot.responderName(responder));
+            return isVisitor(m_snapshot, m_snapshot.responderName(responder));
         };
         for (const auto* side : {&sides.dead, &sides.suspect, &sides.left, &sides.absent}) {
             if (!std::ranges::all_of(*side, isMonitor)) {

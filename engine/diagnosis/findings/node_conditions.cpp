@@ -15,7 +15,7 @@ namespace {
 
 NodeCondition classifyNode(const MemberStatus& status, const Facts& facts) {
     using enum Fact;
-    if (status.isSwimscopeNode() || facts.has(HasSuccessor) || isGoneNode(status, facts)) {
+    if (status.isVisitor() || facts.has(HasSuccessor) || isGoneNode(status, facts)) {
         return NodeCondition::Gone;
     }
     if (status.verdict() == Verdict::Left) {

@@ -18,7 +18,7 @@ bool areCulpritsTested(const RuleContext& context, const Finding& finding, Predi
         // A failed poll does not excuse an alive node, because the fault can be its cause.
         const MemberStatus* status = findStatus(context.snapshot, node);
         const bool isAlive = status && status->verdict() == Verdict::Alive;
-        const bool isProbed = isAlive && !status->isSwimscopeNode() && node != context.store.self;
+        const bool isProbed = isAlive && !status->isVisitor() && node != context.store.self;
         return !isProbed || hasResult(node);
     });
 }

@@ -133,13 +133,13 @@ inline bool isRunningPeer(const ClusterSnapshot& snapshot, std::string_view name
     if (reach && reach->isFetchFailing()) {
         return false;
     }
-    return status && status->verdict() == Verdict::Alive && !status->isSwimscopeNode();
+    return status && status->verdict() == Verdict::Alive && !status->isVisitor();
 }
 
 /// Returns true if the node is run by a Swimscope instance, and so only monitors the cluster.
-inline bool isSwimscopeNode(const ClusterSnapshot& snapshot, std::string_view name) {
+inline bool isVisitor(const ClusterSnapshot& snapshot, std::string_view name) {
     const MemberStatus* status = findStatus(snapshot, name);
-    return status && status->isSwimscopeNode();
+    return status && status->isVisitor();
 }
 
 }  // namespace swimscope::diagnosis

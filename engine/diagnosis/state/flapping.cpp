@@ -49,7 +49,7 @@ base::Instant findLastRecovery(const MemberStatus& status) {
 
 bool isFlapping(const MemberStatus& status, base::Instant now) {
     // A node that is down or in an unknown state is not reported as flapping.
-    if (status.isSwimscopeNode() || status.history()->currentAbsence ||
+    if (status.isVisitor() || status.history()->currentAbsence ||
         status.verdict() == Verdict::Unknown) {
         return false;
     }

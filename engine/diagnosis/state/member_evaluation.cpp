@@ -210,7 +210,7 @@ bool trackConflict(const EvaluationInputs& inputs, const VerdictInputs& votes, R
 
 /// Returns true for a dead node that is not a visitor, such as a local node after Crash.
 bool isFailedMember(const base::Ref<NodeEvaluation>& evaluation) {
-    return evaluation && evaluation->verdict() == Verdict::Dead && !evaluation->isSwimscopeNode;
+    return evaluation && evaluation->verdict() == Verdict::Dead && !evaluation->isVisitor;
 }
 
 VerdictInputs collectVerdictInputs(const EvaluationInputs& inputs, RowUpdate& update) {
@@ -281,12 +281,12 @@ void updateIdentity(const AppStateTracker& states, const poller::ViewRow* newest
     // have taken that name.
     const bool isIdentityUnchanged =
         before && before->wasEverListed() && before->identity() == update.identity;
-    if (isIdentityUnchanged && !before->isRegistered() && !before->isSwimscopeNode()) {
+    if (isIdentityUnchanged && !before->isRegistered() && !before->isVisitor()) {
         after.role = before->role();
         return;
     }
     after.role = states.products().describeMember(*update.identity);
-    after.isSwimscopeNode =
+    after.isVisitor =
         after.role->isSwimscope && !app_protocols::isInSwimscopeCluster(*update.identity);
 }
 
@@ -561,7 +561,7 @@ void updateLinkFailureCutoff(RowUpdate& update) {
     const Reachability* reach = update.reach;
     NodeEvaluation& after = update.evaluation;
     base::Instant returnedAt = base::Instant::min();
-    if (after.isSwimscopeNode) {
+    if (after.isVisitor) {
         returnedAt = after.since;
     } else if (reach) {
         returnedAt = reach->returnedAt();
@@ -582,7 +582,7 @@ void applyProductData(const AppStateTracker& states, RowUpdate& update) {
     if (const app_protocols::MemberRole* role =
             retained && !after.wasEverListed ? retained->findRole(update.name) : nullptr) {
         after.role = *role;
-        after.isSwimscopeNode = role->isSwimscope;
+        after.isVisitor = role->isSwimscope;
     }
     app_protocols::Tags tags = states.registryTags(update.name);
     after.isRegistered = !tags.empty();
@@ -736,16 +736,15 @@ void updateReapTime(const EvaluationInputs& inputs, const VerdictInputs& votes, 
 
 /// Marks the running local node and a stopped visitor as visitors. With raw metadata, nothing else
 /// identifies their entries.
-void markSwimscopeNode(const EvaluationInputs& inputs, const VerdictInputs& votes,
-                       RowUpdate& update) {
+void markVisitor(const EvaluationInputs& inputs, const VerdictInputs& votes, RowUpdate& update) {
     if (app_protocols::isInSwimscopeCluster(*update.identity)) {
         return;
     }
     const MemberStatus* before = update.before;
-    const bool wasSwimscopeNode =
-        before && before->isSwimscopeNode() && before->address() == update.identity->address();
-    if (isLocalMember(inputs, update.name) || (wasSwimscopeNode && !votes.responds)) {
-        update.evaluation.isSwimscopeNode = true;
+    const bool wasVisitor =
+        before && before->isVisitor() && before->address() == update.identity->address();
+    if (isLocalMember(inputs, update.name) || (wasVisitor && !votes.responds)) {
+        update.evaluation.isVisitor = true;
     }
 }
 
@@ -807,7 +806,7 @@ void computeEvaluation(const EvaluationInputs& inputs, RowUpdate& update) {
         after.lastResponse = update.reach->lastResponseTime();
         after.lossRate = update.reach->lossRate();
     }
-    markSwimscopeNode(inputs, votes, update);
+    markVisitor(inputs, votes, update);
 
     // 4. The history, which reads those details.
     updateLeaveTime(inputs, votes, update);

@@ -50,7 +50,7 @@ std::vector<std::size_t> selectOnePerVersion(const MemberStatuses& members) {
     std::map<std::string_view, std::size_t> slots;
     for (std::size_t row = 0; row < members.size(); ++row) {
         const MemberStatus& member = members[row];
-        if (!member.wasEverListed() || member.isSwimscopeNode()) {
+        if (!member.wasEverListed() || member.isVisitor()) {
             continue;
         }
         const auto [slot, isNew] =
@@ -68,7 +68,7 @@ std::vector<std::size_t> selectOnePerVersion(const MemberStatuses& members) {
 
 bool isLivePeer(const MemberStatus& member) {
     const bool isDown = member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left;
-    return member.wasEverListed() && !member.isSwimscopeNode() && !isDown;
+    return member.wasEverListed() && !member.isVisitor() && !isDown;
 }
 
 bool isUnicastAddress(const base::IpAddress& ip) {
@@ -123,7 +123,7 @@ MemberIndex::MemberIndex(const MemberStatuses& members)
 bool MemberIndex::isAffected(const MemberStatus& before, const MemberStatus& after) {
     const bool hasNodeChanged = before.identity() != after.identity() ||
                                 before.role() != after.role() ||
-                                before.isSwimscopeNode() != after.isSwimscopeNode();
+                                before.isVisitor() != after.isVisitor();
     const bool hasMembershipChanged = before.nodeVerdict() != after.nodeVerdict() ||
                                       before.joinedAt() != after.joinedAt() ||
                                       before.wasEverListed() != after.wasEverListed();

@@ -167,14 +167,14 @@ void MemberTracker::insertRestoredMembers(base::Instant now, const ViewMatrix& m
         const auto row = matrix.findMember(status.name());
         if (!row) {
             // A member list that arrives later may still have the entry of an earlier local node.
-            if (status.isSwimscopeNode()) {
+            if (status.isVisitor()) {
                 m_restored.push_back(std::move(status));
             }
             continue;
         }
         const poller::ViewRow* entry = matrix.newestEntry(*row);
         const bool isAtOtherAddress = entry && entry->identity->address() != status.address();
-        if (status.isSwimscopeNode() && isAtOtherAddress) {
+        if (status.isVisitor() && isAtOtherAddress) {
             // Another node has taken the name.
             continue;
         }

@@ -350,7 +350,7 @@ struct InputVisitor {
             wasAlive || member.verdict == Verdict::Left || member.isStartTimeEstimated;
         if (isSwimscopeNode(member)) {
             // The marker was not the node's metadata. The cluster's entry adds the row.
-            saved.isSwimscopeNode = true;
+            saved.isVisitor = true;
             saved.wasEverListed = false;
             store.tracker.restore(
                 {wire::Identity::create(member.name, member.address, {}, {}), std::move(saved)});

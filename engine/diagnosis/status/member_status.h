@@ -86,7 +86,7 @@ struct NodeEvaluation {
     bool isAcknowledged = false;
     /// True for a Swimscope node in another program's cluster; see app_protocols::ClusterRole. Such
     /// a node is never reported as faulty.
-    bool isSwimscopeNode = false;
+    bool isVisitor = false;
     /// The status in Serf's member list, if there is one.
     std::optional<SerfStatus> serfStatus;
     /// Tags that only the product can read, such as the member's entries in hash rings.
@@ -145,9 +145,9 @@ public:
     bool wasEverListed() const { return m_evaluation->wasEverListed; }
     const base::Shared<app_protocols::MemberRole>& role() const { return m_evaluation->role; }
     bool isAcknowledged() const { return m_evaluation->isAcknowledged; }
-    bool isSwimscopeNode() const { return m_evaluation->isSwimscopeNode; }
+    bool isVisitor() const { return m_evaluation->isVisitor; }
     /// Returns true for a visitor, and for a Swimscope node in a Swimscope cluster.
-    bool runsSwimscope() const { return isSwimscopeNode() || role()->isSwimscope; }
+    bool runsSwimscope() const { return isVisitor() || role()->isSwimscope; }
     std::optional<SerfStatus> serfStatus() const { return m_evaluation->serfStatus; }
     const base::Shared<app_protocols::Tags>& productTags() const {
         return m_evaluation->productTags;

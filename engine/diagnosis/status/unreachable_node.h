@@ -11,7 +11,7 @@ inline bool isOnlyUnreachable(const MemberStatus& node) {
     if (node.verdict() != Verdict::Dead || !absence || absence->refused) {
         return false;
     }
-    return !node.isGoneUnobserved() && !node.isDeadWithoutAddress() && !node.isSwimscopeNode();
+    return !node.isGoneUnobserved() && !node.isDeadWithoutAddress() && !node.isVisitor();
 }
 
 }  // namespace swimscope::diagnosis

@@ -109,7 +109,7 @@ private:
         }
         for (const auto& [name, reach] : m_store.reachability.all()) {
             const MemberStatus* member = reach.isFetchFailing() ? m_status.find(name) : nullptr;
-            if (member && member->verdict() == Verdict::Alive && !member->isSwimscopeNode()) {
+            if (member && member->verdict() == Verdict::Alive && !member->isVisitor()) {
                 names.push_back(name);
             }
         }
@@ -178,7 +178,7 @@ private:
         std::vector<std::string> others;
         for (const MemberStatus& member : m_status.members) {
             if (member.verdict() == Verdict::Dead || member.verdict() == Verdict::Left ||
-                member.isSwimscopeNode()) {
+                member.isVisitor()) {
                 continue;
             }
             const auto pod = pods.podNames.find(member.name());
@@ -400,7 +400,7 @@ std::size_t countFailedPolls(const ClusterStatus& status, const ObservationStore
         std::ranges::count_if(store.reachability.all(), [&status](const auto& entry) {
             const MemberStatus* member =
                 entry.second.isFetchFailing() ? status.find(entry.first) : nullptr;
-            return member && member->verdict() == Verdict::Alive && !member->isSwimscopeNode();
+            return member && member->verdict() == Verdict::Alive && !member->isVisitor();
         }));
 }
 

@@ -208,7 +208,7 @@ Phrase describeUncountedNodes(const ClusterStatus& status) {
         }
         if (status.successors.contains(member.name())) {
             replaced.emplace_back(member.name());
-        } else if (member.isSwimscopeNode()) {
+        } else if (member.isVisitor()) {
             ++deadSwimscopeNodes;
         } else {
             gone.emplace_back(member.name());
@@ -271,7 +271,7 @@ Headline::Page pageForCause(CauseCode cause) {
 }
 
 bool isExpectedToRespond(const ClusterStatus& status, const MemberStatus& member) {
-    if (member.isSwimscopeNode() && member.verdict() == Verdict::Dead) {
+    if (member.isVisitor() && member.verdict() == Verdict::Dead) {
         return false;
     }
     return member.verdict() != Verdict::Left && !member.isGoneUnobserved() &&

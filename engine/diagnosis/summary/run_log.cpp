@@ -24,7 +24,7 @@ constexpr const char* kUnexplainedFindingId = "00000000";
 std::uint64_t findMedianIncarnation(const ClusterStatus& status) {
     std::vector<std::uint32_t> incarnations;
     for (const MemberStatus& member : status.members) {
-        if (member.verdict() == Verdict::Alive && !member.isSwimscopeNode()) {
+        if (member.verdict() == Verdict::Alive && !member.isVisitor()) {
             incarnations.push_back(member.incarnation());
         }
     }
@@ -145,7 +145,7 @@ RunLog::Entries RunLog::listUnexplained(const ClusterStatus& last) const {
         // The headline counts the replaced nodes, and a leave can appear as a failure at first.
         const bool hasDeparted =
             member->verdict() == Verdict::Left || last.successors.contains(node);
-        return culprits.contains(node) || member->isSwimscopeNode() || hasDeparted;
+        return culprits.contains(node) || member->isVisitor() || hasDeparted;
     });
     return entries;
 }

@@ -92,7 +92,7 @@ void reportLostServer(const RuleContext& context, const Site& site, const std::s
 void reportClientsWithoutServer(const ClusterSnapshot& snapshot, const Site& site,
                                 FindingBuilder& finding) {
     std::vector<std::string> clients = snapshot.responderNames(site.pool->responders);
-    std::erase_if(clients, [&](const auto& name) { return isSwimscopeNode(snapshot, name); });
+    std::erase_if(clients, [&](const auto& name) { return isVisitor(snapshot, name); });
     finding.culprits(site.lost.empty() ? clients : site.lost)
         .affected(clients)
         .text(plural(clients.size(), "{0} client lists no live server: {1}",

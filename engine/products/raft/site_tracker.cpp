@@ -170,7 +170,7 @@ AgentState findAgentState(const ClusterSnapshot& snapshot, const Site& site,
     for (std::size_t member = 0; member < snapshot.memberCount() && !host.empty(); ++member) {
         const MemberStatus& node = snapshot.status(member);
         const bool isSiteAgent = node.role()->isAgent && node.role()->site() == site.name;
-        if (!isSiteAgent || node.isSwimscopeNode() || node.address().ip.unmapped() != host) {
+        if (!isSiteAgent || node.isVisitor() || node.address().ip.unmapped() != host) {
             continue;
         }
         if (node.verdict() == Verdict::Alive && !node.history()->currentAbsence) {

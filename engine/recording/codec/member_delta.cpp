@@ -57,7 +57,7 @@ void map(Mapper& mapper, pb::NodeEvaluation& pb, NodeEvaluation& value) {
         pb.set_role(mapper.mapShared<pb::MemberRole>(pb.role(), role, codec::map));
     });
     PB_FIELD(is_acknowledged, isAcknowledged);
-    PB_FIELD(is_swimscope_node, isSwimscopeNode);
+    PB_FIELD(is_swimscope_node, isVisitor);
     PB_FIELD(serf_status, serfStatus);
     mapTags(mapper, *pb.mutable_product_tags(), value.productTags);
     PB_FIELD(is_registered, isRegistered);

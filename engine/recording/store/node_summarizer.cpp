@@ -95,7 +95,7 @@ void NodeSummarizer::compareMembers(base::WallTime now, const diagnosis::MemberS
 
 void NodeSummarizer::removeMember(base::WallTime now, const diagnosis::MemberStatus& member) {
     m_batch.push_back({"UPDATE nodes SET data = NULL WHERE name = ?", {member.name()}});
-    if (!member.isSwimscopeNode() || member.verdict() != diagnosis::Verdict::Alive) {
+    if (!member.isVisitor() || member.verdict() != diagnosis::Verdict::Alive) {
         closeInterval(now, member.name());
         return;
     }

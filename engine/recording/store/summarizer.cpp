@@ -58,7 +58,7 @@ void Summarizer::addStatus(base::WallTime now, base::Instant instant,
     }
     // A session that has not reached the cluster must leave the saved nodes to the next one.
     if (!m_period->hasReplacedNodes &&
-        !std::ranges::all_of(status.members, &diagnosis::MemberStatus::isSwimscopeNode)) {
+        !std::ranges::all_of(status.members, &diagnosis::MemberStatus::isVisitor)) {
         m_period->hasReplacedNodes = true;
         m_batch.push_back({"UPDATE nodes SET data = NULL", {}});
         // No later session can restore the earlier findings either, so they end. Those that this

@@ -58,7 +58,7 @@ bool mayBeRunningPeer(const diagnosis::ClusterStatus& status,
                       const diagnosis::MemberStatus& member) {
     const std::optional<diagnosis::Absence>& absence = member.history()->currentAbsence;
     const bool isDown = (absence && absence->refused) || member.isAcknowledged();
-    return !isDown && !member.isSwimscopeNode() && diagnosis::isExpectedToRespond(status, member);
+    return !isDown && !member.isVisitor() && diagnosis::isExpectedToRespond(status, member);
 }
 
 std::size_t hashUserMessage(base::BytesView bytes) {

@@ -19,7 +19,7 @@ std::vector<std::string_view> listPeerNames(const diagnosis::ClusterStatus* stat
         return names;
     }
     for (const diagnosis::MemberStatus& member : status->members) {
-        if (member.isSwimscopeNode()) {
+        if (member.isVisitor()) {
             continue;
         }
         if (findParentDomain(member.name()).empty()) {

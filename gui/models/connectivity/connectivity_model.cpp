@@ -140,7 +140,7 @@ bool ConnectivityModel::updateAvailability(const WallClock& clock,
     for (const diagnosis::MemberStatus& member : status.members) {
         const auto known = m_ids.find(std::string(member.name()));
         const bool isLivePeer =
-            member.verdict() == diagnosis::Verdict::Alive && !member.isSwimscopeNode();
+            member.verdict() == diagnosis::Verdict::Alive && !member.isVisitor();
         const bool isMeasured = known != m_ids.end() && m_members.contains(known->second);
         if (isLivePeer && !isMeasured) {
             ++unmeasured;

@@ -50,7 +50,7 @@ void addLabelFields(MapNode& node, const NodeRecord& record, base::WallTime now)
 bool isDepartedLocalNode(const NodeRecord* record) {
     // A replay or a later session has not seen the change of the mode.
     const bool isDepartedMonitor =
-        record->state() == MemberState::Left && record->status.isSwimscopeNode();
+        record->state() == MemberState::Left && record->status.isVisitor();
     const bool hasDeparted = isDepartedMonitor || (record->isDeadOrLeft() && record->wasLocal);
     return hasDeparted && !record->isLocal;
 }
@@ -165,7 +165,7 @@ private:
     void addShortNames() {
         // Swimscope's nodes do not follow the cluster's naming scheme.
         QList<int> nodes = m_peers;
-        nodes.removeIf([this](int node) { return m_records[node]->status.isSwimscopeNode(); });
+        nodes.removeIf([this](int node) { return m_records[node]->status.isVisitor(); });
         QStringList names;
         for (const int node : nodes) {
             names << m_map.nodes[node].label();
@@ -338,7 +338,7 @@ std::string findDefaultGroupTag(const NodeStore& store) {
         std::set<std::string_view> values;
         for (int i = 0; i < store.size(); ++i) {
             const std::string_view value = readGroupTag(store.at(i), key);
-            if (!value.empty() && !store.at(i).status.isSwimscopeNode()) {
+            if (!value.empty() && !store.at(i).status.isVisitor()) {
                 values.insert(value);
             }
             if (values.size() > 1) {

@@ -466,7 +466,7 @@ bool NodeStore::isLocalNode(const NodeRecord& record) const {
     if (record.name() != m_localName) {
         return false;
     }
-    return !m_isRefused || record.status.isSwimscopeNode();
+    return !m_isRefused || record.status.isVisitor();
 }
 
 base::WallTime NodeStore::toWallTime(base::Instant instant) const {

@@ -1917,7 +1917,7 @@ TEST(Analyzer, MassJoinIsOneChangeAndSharesEqualEvaluations) {
         EXPECT_EQ(member.address().port, i);
         EXPECT_EQ(member.incarnation(), i == 200 ? 7u : 1u) << i;
         EXPECT_EQ(member.verdict(), i == 300 ? Verdict::Suspect : Verdict::Alive) << i;
-        EXPECT_EQ(member.isSwimscopeNode(), i == 400) << i;
+        EXPECT_EQ(member.isVisitor(), i == 400) << i;
     }
     const std::vector<Change> changes = scenario.analyzer().takeChanges();
     ASSERT_FALSE(changes.empty());

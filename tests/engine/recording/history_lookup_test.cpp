@@ -131,7 +131,7 @@ TEST_F(HistoryLookup, FormerLocalNodeDoesNotSelectItsHistory) {
     path = makeHistoryPath(settings, makeNodes("a"));
     startSession(0s);
     diagnosis::NodeEvaluation local;
-    local.isSwimscopeNode = true;
+    local.isVisitor = true;
     emit(0s, makeStatus({makeMember("a"), {makeMember("x").identity(), local}}));
     commit(1s);
     writer.reset();

@@ -10,7 +10,7 @@ namespace {
 
 bool hasOnlySwimscopeNodes(const ClusterSnapshot& snapshot) {
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
-        if (!snapshot.status(member).isSwimscopeNode()) {
+        if (!snapshot.status(member).isVisitor()) {
             return false;
         }
     }
@@ -68,7 +68,7 @@ void reportTooFewNodes(const RuleContext& context, Reporter& out) {
     std::vector<std::string> dead;
     for (std::size_t member = 0; member < snapshot.memberCount(); ++member) {
         const MemberStatus& status = snapshot.status(member);
-        if (status.isSwimscopeNode() && !countsSwimscopeNodes) {
+        if (status.isVisitor() && !countsSwimscopeNodes) {
             continue;
         }
         // A server's own entry in the WAN pool is not its peer.

@@ -20,7 +20,7 @@ using RespondersByKey = std::map<std::optional<std::size_t>, std::vector<std::si
 inline RespondersByKey groupRespondersByKey(const ClusterSnapshot& snapshot) {
     RespondersByKey groups;
     for (std::size_t responder = 0; responder < snapshot.responderCount(); ++responder) {
-        if (!isSwimscopeNode(snapshot, snapshot.responderName(responder))) {
+        if (!isVisitor(snapshot, snapshot.responderName(responder))) {
             groups[snapshot.view(responder).key()].push_back(responder);
         }
     }

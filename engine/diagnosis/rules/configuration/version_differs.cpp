@@ -13,7 +13,7 @@ std::vector<poller::ViewRow> makeVersionRows(const ClusterSnapshot& snapshot) {
         // A member that is known only from the history has no versions.
         const bool hasVersions = !status.identity()->versionBytes().empty() ||
                                  snapshot.matrix().newestEntry(member) != nullptr;
-        if (hasVersions && !status.isSwimscopeNode()) {
+        if (hasVersions && !status.isVisitor()) {
             rows.push_back({status.identity(), 0,
                             status.verdict() == Verdict::Alive ? wire::NodeState::Alive
                                                                : wire::NodeState::Dead});

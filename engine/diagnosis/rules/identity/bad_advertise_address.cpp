@@ -10,7 +10,7 @@ namespace {
 /// Reports a cluster in which no node responds at its advertised address.
 void reportUnreachableNetwork(const RuleContext& context, Reporter& out) {
     const std::vector<const NodeEvidence*> nodes =
-        context.evidence.nodesWith({Fact::MemberList}, {Fact::IsSwimscope});
+        context.evidence.nodesWith({Fact::MemberList}, {Fact::IsVisitor});
     if (nodes.empty() || !nodes.front()->reach->unadvertisedAddress()) {
         return;
     }

@@ -35,7 +35,7 @@ Phrase findTranslatedAddress(const RuleContext& context, const NodeEvidence& nod
 void reportNodesBehindNat(const RuleContext& context, Reporter& out) {
     using enum Fact;
     for (const NodeEvidence* node : context.evidence.nodesWith(
-             {Answers}, {IsSwimscope, AddressContested, AddressInvalid, AddressHostLocal})) {
+             {Answers}, {IsVisitor, AddressContested, AddressInvalid, AddressHostLocal})) {
         const Phrase evidence = findTranslatedAddress(context, *node);
         if ((evidence.empty() && !node->facts.has(AddressMismatch)) ||
             hasSharedAddress(context.snapshot, context.store.names, node->member)) {

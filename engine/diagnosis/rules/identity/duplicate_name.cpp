@@ -108,7 +108,7 @@ void reportDuplicateNames(const RuleContext& context, Reporter& out) {
             .advice(phrase("Join with a different node name."));
     }
     reportDuplicateProcesses(context, out);
-    const Facts excluded{IsSwimscope, VerdictDead, AddressContested, AddressMismatch,
+    const Facts excluded{IsVisitor, VerdictDead, AddressContested, AddressMismatch,
                          RespondsElsewhere};
     for (const std::size_t member : snapshot.matrix().conflictingMembers()) {
         if (snapshot.matrix().hasAddressConflict(member) &&

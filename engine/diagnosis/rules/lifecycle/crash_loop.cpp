@@ -29,7 +29,7 @@ void reportReplacedNodes(const RuleContext& context, Reporter& out) {
     base::Instant first = base::Instant::max();
     base::Instant last = base::Instant::min();
     for (const NodeEvidence* node :
-         context.evidence.nodesWith({HasSuccessor, VerdictDead}, {Restarted, IsSwimscope})) {
+         context.evidence.nodesWith({HasSuccessor, VerdictDead}, {Restarted, IsVisitor})) {
         if (const auto failedAt = findRecentFailure(context, *node, kRestartWindow)) {
             replaced.emplace_back(node->name());
             addresses.insert(node->status.address());
@@ -47,7 +47,7 @@ void reportReplacedNodes(const RuleContext& context, Reporter& out) {
     std::vector<std::string> missing;
     std::vector<std::string> exiting;
     for (const NodeEvidence* node :
-         context.evidence.nodesWith({}, {HasSuccessor, Answers, Restarted, IsSwimscope})) {
+         context.evidence.nodesWith({}, {HasSuccessor, Answers, Restarted, IsVisitor})) {
         const auto failedAt = findRecentFailure(context, *node, kReplacementDelay);
         if (failedAt && node->facts.hasAny({FailureConfirmed, ReportedSuspect})) {
             // A replacement within the time of a quick restart does not lower the count.

@@ -144,7 +144,7 @@ Rule makeDeadRule() {
         .explains = kNoContactSymptoms,
         .node = {.requiresAll = {FailureConfirmed},
                  .requiresAny = {ProcessExited, HostSilent},
-                 .excludedBy = {Answers, IsSwimscope, HasSuccessor, Restarted, AddressContested,
+                 .excludedBy = {Answers, IsVisitor, HasSuccessor, Restarted, AddressContested,
                                 AddressInvalid, AddressHostLocal, OtherFamily},
                  .report = reportDeadNode},
         // This clause runs first and explains the symptoms, so a gone node has no other finding.

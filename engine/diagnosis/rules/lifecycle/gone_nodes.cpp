@@ -38,7 +38,7 @@ Phrase describeImpactOfGoneNodes(const RuleContext& context,
 
 bool isGoneNode(const MemberStatus& status, const Facts& facts) {
     return status.isGoneUnobserved() &&
-           !facts.hasAny({Fact::Answers, Fact::IsSwimscope, Fact::HasSuccessor});
+           !facts.hasAny({Fact::Answers, Fact::IsVisitor, Fact::HasSuccessor});
 }
 
 void reportGoneNodes(const RuleContext& context, Reporter& out) {

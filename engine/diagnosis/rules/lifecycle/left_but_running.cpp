@@ -40,7 +40,7 @@ void reportRunningAfterLeave(const RuleContext& context, Reporter& out) {
     reportUnlistedProcesses(context, out);
     const ClusterSnapshot& snapshot = context.snapshot;
     for (const NodeEvidence* node :
-         context.evidence.nodesWith({Fact::MemberList}, {Fact::IsSwimscope})) {
+         context.evidence.nodesWith({Fact::MemberList}, {Fact::IsVisitor})) {
         // Use the node's own member list instead of the verdict. After a peer has reaped the left
         // node, a stale member list can add the node again as alive.
         const auto self = snapshot.findResponder(node->name());

@@ -8,7 +8,7 @@ namespace {
 /// Reports Swimscope nodes that exited while no peer could receive their leave message.
 void reportStaleSelfEntries(const RuleContext& context, Reporter& out) {
     for (const NodeEvidence* node :
-         context.evidence.nodesWith({Fact::IsSwimscope, Fact::VerdictDead})) {
+         context.evidence.nodesWith({Fact::IsVisitor, Fact::VerdictDead})) {
         const MemberStatus& status = node->status;
         if (context.snapshot.matrix().tally(node->member).dead == 0 &&
             status.serfStatus() != SerfStatus::Failed) {

@@ -21,7 +21,7 @@ std::map<std::string, std::set<std::string>> collectTagValues(
     std::size_t total = 0;
     for (const std::string& name : names) {
         const MemberStatus* status = findStatus(observed.snapshot, name);
-        if (!status || status->isSwimscopeNode()) {
+        if (!status || status->isVisitor()) {
             continue;
         }
         ++total;
@@ -44,7 +44,7 @@ std::string findGroupTags(const RuleContext& context) {
     const NodeGroups& groups = context.evidence.connectivity.groups;
     // The tags of one node fit its group by chance, and those of a Swimscope node are ignored.
     const auto isCompared = [&context](const std::string& name) {
-        return !isSwimscopeNode(context.snapshot, name);
+        return !isVisitor(context.snapshot, name);
     };
     if (std::ranges::count_if(groups.back(), isCompared) < 2) {
         return {};
@@ -132,7 +132,7 @@ const MemberStatus* selectJoinTarget(const RuleContext& context,
                                      const std::vector<std::string>& group) {
     for (const std::string& name : group) {
         const MemberStatus* node = findStatus(context.snapshot, name);
-        if (node && !node->isSwimscopeNode()) {
+        if (node && !node->isVisitor()) {
             return node;
         }
     }

@@ -55,7 +55,7 @@ const ReachabilityTracker::Entry* findColocatedNode(const RuleContext& context) 
     const ReachabilityTracker& tracker = context.snapshot.reachability();
     for (const ReachabilityTracker::Entry& entry : tracker.all()) {
         const auto& [name, reach] = entry;
-        const bool isOwn = name == context.store.self || isSwimscopeNode(context.snapshot, name);
+        const bool isOwn = name == context.store.self || isVisitor(context.snapshot, name);
         if (!isOwn && reach.respondsAsAdvertised() && tracker.isOnThisHost(reach.address())) {
             return &entry;
         }

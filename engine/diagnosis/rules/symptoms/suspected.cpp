@@ -143,7 +143,7 @@ std::vector<std::string> listRemovedServers(const RuleContext& context, const Me
 std::vector<std::string> listExitedPeers(const RuleContext& context, const MemberStatus& peer) {
     using enum Fact;
     auto nodes =
-        context.evidence.nodesWith({VerdictDead, ProcessExited}, {HasSuccessor, IsSwimscope});
+        context.evidence.nodesWith({VerdictDead, ProcessExited}, {HasSuccessor, IsVisitor});
     std::erase_if(nodes, [&peer](const NodeEvidence* node) {
         return std::chrono::abs(node->status.verdictSince() - peer.verdictSince()) >
                kGroupingWindow;

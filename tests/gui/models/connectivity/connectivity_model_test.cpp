@@ -98,7 +98,7 @@ private Q_SLOTS:
         for (const char* name : {"a", "b", "c", "us"}) {
             diagnosis::NodeEvaluation member;
             member.nodeVerdict.verdict = diagnosis::Verdict::Alive;
-            member.isSwimscopeNode = std::string_view(name) == "us";
+            member.isVisitor = std::string_view(name) == "us";
             status->members.append({wire::Identity::create({name}), std::move(member)});
         }
         model.apply(events.add(events::StatusEvaluated{status}).take());

@@ -27,7 +27,7 @@ base::Endpoint findLocalAgent(const diagnosis::ClusterStatus& status,
     for (const diagnosis::MemberStatus& member : status.members) {
         const base::IpAddress ip = member.address().ip.unmapped();
         const bool isLocal = ip.isLoopback() || std::ranges::count(localAddresses, ip) > 0;
-        if (isLocal && member.role()->isAgent && !member.isSwimscopeNode()) {
+        if (isLocal && member.role()->isAgent && !member.isVisitor()) {
             return member.address();
         }
     }

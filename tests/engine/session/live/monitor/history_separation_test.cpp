@@ -187,7 +187,7 @@ TEST_P(UnmarkedLocalNode, KilledProgramIsNoOutageInLaterSessions) {
         reconnect();
         const diagnosis::MemberStatus* member = host().status().find("laptop");
         ASSERT_TRUE(member);
-        EXPECT_TRUE(member->isSwimscopeNode());
+        EXPECT_TRUE(member->isVisitor());
     }
     expectNoOutage();
     run(2min);
@@ -214,7 +214,7 @@ TEST_P(UnmarkedLocalNode, NodeThatTakesTheNameIsMonitored) {
     run(1min);
     const diagnosis::MemberStatus* member = host().status().find("laptop");
     ASSERT_TRUE(member);
-    EXPECT_FALSE(member->isSwimscopeNode());
+    EXPECT_FALSE(member->isVisitor());
     EXPECT_EQ(member->verdict(), diagnosis::Verdict::Dead);
     EXPECT_TRUE(std::ranges::any_of(listFindings(), [](const std::string& title) {
         return title.starts_with("Node ") && title.find("laptop") != std::string::npos;
