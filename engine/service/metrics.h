@@ -17,7 +17,7 @@ struct ServiceState {
 inline constexpr const char* kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Returns all metrics in the Prometheus text format, with at most kMaxSeriesPerCluster series per
-/// cluster. service.md lists the metrics.
+/// cluster. metrics.md lists the metrics.
 std::string formatMetrics(const ServiceState& service, std::span<const ClusterState> clusters);
 
 }  // namespace swimscope::service

@@ -13,7 +13,7 @@
 #include "engine/sim/script/script.h"
 
 /// A lesson is a simulator script with steps and an exercise. Each step names a moment of the run,
-/// and stageLesson() records the scene at that moment. The syntax is in simulator.md.
+/// and stageLesson() records the scene at that moment. The syntax is in scripts.md.
 namespace swimscope::lab {
 
 /// Waits until a time. A relative time counts from the previous step.

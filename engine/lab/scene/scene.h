@@ -187,7 +187,7 @@ struct GossipSettings {
     std::size_t retransmitMult = 0;
 };
 
-/// What a picture shows in addition to the nodes and packets. See "show" in simulator.md.
+/// What a picture shows in addition to the nodes and packets. See "show" in scripts.md.
 struct Display {
     enum class Item : std::uint8_t {
         Lists,

@@ -15,7 +15,7 @@
 #include "engine/sim/script/assertion.h"
 #include "engine/sim/script/script_line.h"
 
-/// The simulation script format. Its grammar is documented in simulator.md.
+/// The simulation script format. Its grammar is documented in scripts.md.
 namespace swimscope::sim {
 
 /// A timed entry of a script.

@@ -1,5 +1,5 @@
 // Runs random faults and user actions, and compares each fact across its views and with the
-// simulator. docs/internals/testing.md lists the comparisons and the intended differences.
+// simulator. The README of this folder lists the comparisons and the intended differences.
 
 #include <QAbstractButton>
 #include <QApplication>
