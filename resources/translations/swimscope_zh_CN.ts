@@ -4164,10 +4164,6 @@
             <translation>已停止</translation>
         </message>
         <message>
-            <source>suspended</source>
-            <translation>已挂起</translation>
-        </message>
-        <message>
             <source>slow</source>
             <translation>缓慢</translation>
         </message>
@@ -7772,10 +7768,6 @@
             <translation>{0} 崩溃，没有通知任何节点。只有探测才能发现这次崩溃。</translation>
         </message>
         <message>
-            <source>{0} is suspended. Its packets wait unread, so it sends no acks.</source>
-            <translation>{0} 已挂起。发给它的数据包未被读取，因此它不会应答。</translation>
-        </message>
-        <message>
             <source>{0} resumes and reads any waiting packets.</source>
             <translation>{0} 恢复运行，并读取积压的数据包。</translation>
         </message>
@@ -7810,10 +7802,6 @@
         <message>
             <source>The network is partitioned. No packet passes between {0} and the other side.</source>
             <translation>网络已分区。{0} 与另一侧之间无法传递任何数据包。</translation>
-        </message>
-        <message>
-            <source>All links work, and no node is slow or suspended.</source>
-            <translation>所有链路均正常，也没有缓慢或挂起的节点。</translation>
         </message>
         <message>
             <source>The affected links of {0} now lose {1}% of their packets.</source>
@@ -7946,10 +7934,6 @@
         <message>
             <source>“{0}” has reached {1} of {2} nodes in {3}. The spread is complete.</source>
             <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。传播完成。</translation>
-        </message>
-        <message>
-            <source>“{0}” has reached {1} of {2} nodes in {3}. The rest are unreachable or suspended.</source>
-            <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。其余节点不可达或已挂起。</translation>
         </message>
         <message>
             <source>All nodes still list {0} as alive. No node has detected the restart.</source>
@@ -8496,10 +8480,6 @@
             <translation>重启 {0}</translation>
         </message>
         <message>
-            <source>Suspend {0}</source>
-            <translation>挂起 {0}</translation>
-        </message>
-        <message>
             <source>Resume {0}</source>
             <translation>恢复 {0}</translation>
         </message>
@@ -8608,10 +8588,6 @@
             <translation>GossipInterval（毫秒）</translation>
         </message>
         <message>
-            <source>RetransmitMult</source>
-            <translation>RetransmitMult（重传倍数）</translation>
-        </message>
-        <message>
             <source>Invalid value for {0}: expected {1} to {2}</source>
             <translation>{0} 的值无效：应为 {1} 到 {2}</translation>
         </message>
@@ -8670,10 +8646,6 @@
         <message>
             <source>Hint: {0}</source>
             <translation>提示：{0}</translation>
-        </message>
-        <message>
-            <source>No result yet. Watch the cluster. Some exercises need a second action.</source>
-            <translation>尚无结果。请观察集群。有些练习需要第二个操作。</translation>
         </message>
         <message>
             <source>The gossip port is unknown, because the settings match several products.</source>
@@ -9468,10 +9440,6 @@
         <message>
             <source>Demo: restarted {0}</source>
             <translation>演示：已重启 {0}</translation>
-        </message>
-        <message>
-            <source>Demo: cut the links of zone {0}</source>
-            <translation>演示：已切断可用区 {0} 的链路</translation>
         </message>
         <message>
             <source>Sent the same bytes, which may be another message</source>
@@ -10579,6 +10547,98 @@
             <source>No leave message was sent because the local node had crashed.</source>
             <translation>本地节点已崩溃，因此没有发送离开消息。</translation>
         </message>
+        <message>
+            <source>Choose an action</source>
+            <translation>选择一项操作</translation>
+        </message>
+        <message>
+            <source>Undo</source>
+            <translation>撤销</translation>
+        </message>
+        <message>
+            <source>Back to lesson</source>
+            <translation>返回本课</translation>
+        </message>
+        <message>
+            <source>Mean and range of {0} seeds. In {1} of {2} runs, gossip missed a node, which then waited for a push/pull. A higher RetransmitMult prevents that.</source>
+            <translation>{0} 个随机种子的平均值和范围。{2} 次运行中有 {1} 次，gossip 遗漏了节点，该节点只能等待推拉同步。提高 RetransmitMult 可以避免这种情况。</translation>
+        </message>
+        <message>
+            <source>{0} rejected</source>
+            <translation>{0} 已拒绝</translation>
+        </message>
+        <message>
+            <source>frozen</source>
+            <translation>已冻结</translation>
+        </message>
+        <message>
+            <source>Freeze {0}</source>
+            <translation>冻结 {0}</translation>
+        </message>
+        <message>
+            <source>RetransmitMult (4 in memberlist)</source>
+            <translation>RetransmitMult（memberlist 默认为 4）</translation>
+        </message>
+        <message>
+            <source>Solution</source>
+            <translation>解答</translation>
+        </message>
+        <message>
+            <source>This alone does not solve the exercise. Watch the cluster, and choose another action.</source>
+            <translation>仅凭这些还不能完成练习。请观察集群，再选择一项操作。</translation>
+        </message>
+        <message>
+            <source>Actions: {0}.</source>
+            <translation>操作：{0}。</translation>
+        </message>
+        <message>
+            <source>Demo: made {0} leave</source>
+            <translation>演示：已让 {0} 离开</translation>
+        </message>
+        <message>
+            <source>Cannot resume {0}: the node is not frozen</source>
+            <translation>无法恢复 {0}：该节点未被冻结</translation>
+        </message>
+        <message>
+            <source>Demo: resumed {0}</source>
+            <translation>演示：已恢复 {0}</translation>
+        </message>
+        <message>
+            <source>Cannot add a node: the demo is limited to {0} nodes</source>
+            <translation>无法添加节点：演示最多只能有 {0} 个节点</translation>
+        </message>
+        <message>
+            <source>Demo: added {0}</source>
+            <translation>演示：已添加 {0}</translation>
+        </message>
+        <message>
+            <source>Demo: partitioned zone {0} from the rest</source>
+            <translation>演示：已在可用区 {0} 与其余节点之间制造分区</translation>
+        </message>
+        <message>
+            <source>Cannot pause while another program is a member: {0}</source>
+            <translation>有其他程序作为成员时无法暂停：{0}</translation>
+        </message>
+        <message>
+            <source>Cannot pause: another program has polled or pinged the demo within {0}</source>
+            <translation>无法暂停：{0}内有其他程序轮询或 ping 过演示集群</translation>
+        </message>
+        <message>
+            <source>{0} is frozen. It reads no packets, so it sends no acks.</source>
+            <translation>{0} 已冻结。它不读取数据包，因此不会应答。</translation>
+        </message>
+        <message>
+            <source>All links work, and no node is slow or frozen.</source>
+            <translation>所有链路均正常，也没有缓慢或冻结的节点。</translation>
+        </message>
+        <message>
+            <source>{0} queues the broadcast “{1}”. No node relays it.</source>
+            <translation>{0} 将广播“{1}”放入队列。没有节点会转发它。</translation>
+        </message>
+        <message>
+            <source>“{0}” has reached {1} of {2} nodes in {3}. The rest are unreachable or frozen.</source>
+            <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。其余节点不可达或已冻结。</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -11069,6 +11129,14 @@
         <message>
             <source>The saved recipients (%1) were not restored, because this may be another cluster.</source>
             <translation>未恢复已保存的接收方（%1），因为这可能是另一个集群。</translation>
+        </message>
+        <message>
+            <source>Expand the editor</source>
+            <translation>展开编辑器</translation>
+        </message>
+        <message>
+            <source>Expand the editor. Enter then adds a line, and Ctrl+Enter sends.</source>
+            <translation>展开编辑器。展开后按 Enter 换行，按 Ctrl+Enter 发送。</translation>
         </message>
     </context>
     <context>
@@ -14113,6 +14181,22 @@ Samples: %4 (latest %5 ago)</source>
             <source>Range: %1</source>
             <translation>范围：%1</translation>
         </message>
+        <message>
+            <source>Un&amp;freeze display</source>
+            <translation>解除冻结显示(&amp;F)</translation>
+        </message>
+        <message>
+            <source>P&amp;ause</source>
+            <translation>暂停(&amp;A)</translation>
+        </message>
+        <message>
+            <source>Frozen at %1</source>
+            <translation>已冻结于 %1</translation>
+        </message>
+        <message>
+            <source>%1 returns to the live view.</source>
+            <translation>按 %1 返回实时视图。</translation>
+        </message>
     </context>
     <context>
         <name>HistorySettingsDialog</name>
@@ -14309,10 +14393,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>最先见于 %1，%2</translation>
         </message>
         <message>
-            <source>Not recorded</source>
-            <translation>未记录</translation>
-        </message>
-        <message>
             <source>Empty</source>
             <translation>空</translation>
         </message>
@@ -14351,6 +14431,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Save payload…</source>
             <translation>保存载荷…</translation>
+        </message>
+        <message>
+            <source>Not recorded. Select “Store message payloads” in History settings.</source>
+            <translation>未记录。请在历史记录设置中选中“保存消息载荷”。</translation>
         </message>
     </context>
     <context>
@@ -14863,6 +14947,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not available while viewing the past</source>
             <translation>查看过去的状态时不可用</translation>
+        </message>
+        <message>
+            <source>Not available while the display is frozen</source>
+            <translation>显示冻结时不可用</translation>
         </message>
     </context>
     <context>
@@ -15681,10 +15769,6 @@ Samples: %4 (latest %5 ago)</source>
             <translation>冻结 %1</translation>
         </message>
         <message>
-            <source>Pause the node, which then accepts connections but handles nothing</source>
-            <translation>暂停节点：仍接受连接，但不做任何处理</translation>
-        </message>
-        <message>
             <source>Add packet loss to %1</source>
             <translation>让 %1 丢包</translation>
         </message>
@@ -15761,8 +15845,40 @@ Samples: %4 (latest %5 ago)</source>
             <translation>丢包</translation>
         </message>
         <message>
-            <source>cut off</source>
-            <translation>已隔离</translation>
+            <source>partitioned</source>
+            <translation>已分区</translation>
+        </message>
+        <message>
+            <source>Add a node</source>
+            <translation>添加节点</translation>
+        </message>
+        <message>
+            <source>Start another node, which joins through one peer</source>
+            <translation>启动另一个节点，它通过一个对等节点加入</translation>
+        </message>
+        <message>
+            <source>The demo has its maximum number of nodes</source>
+            <translation>演示的节点数已达上限</translation>
+        </message>
+        <message>
+            <source>A frozen node accepts connections but handles nothing</source>
+            <translation>冻结的节点会接受连接，但不处理任何内容</translation>
+        </message>
+        <message>
+            <source>Make %1 leave</source>
+            <translation>让 %1 离开</translation>
+        </message>
+        <message>
+            <source>Announce a graceful leave, then stop the node</source>
+            <translation>宣告优雅离开，然后停止该节点</translation>
+        </message>
+        <message>
+            <source>Resume %1</source>
+            <translation>恢复 %1</translation>
+        </message>
+        <message>
+            <source>Let the frozen node continue</source>
+            <translation>让冻结的节点继续运行</translation>
         </message>
     </context>
     <context>
@@ -15774,10 +15890,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Actions</source>
             <translation>操作</translation>
-        </message>
-        <message>
-            <source>Repair all links, and resume all slow and suspended nodes</source>
-            <translation>修复所有链路，并恢复所有变慢和挂起的节点</translation>
         </message>
         <message>
             <source>Undo</source>
@@ -15794,6 +15906,18 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>No action to undo</source>
             <translation>没有可撤销的操作</translation>
+        </message>
+        <message>
+            <source>Repair all links, and resume all slow and frozen nodes</source>
+            <translation>修复所有链路，并恢复所有变慢和冻结的节点</translation>
+        </message>
+        <message>
+            <source>Back to lesson</source>
+            <translation>返回本课</translation>
+        </message>
+        <message>
+            <source>Select a node first</source>
+            <translation>请先选中一个节点</translation>
         </message>
     </context>
     <context>
@@ -16010,36 +16134,12 @@ Samples: %4 (latest %5 ago)</source>
     <context>
         <name>PlaybackControls</name>
         <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
-        </message>
-        <message>
             <source>Play or pause the simulation (F5)</source>
             <translation>播放或暂停模拟 (F5)</translation>
         </message>
         <message>
-            <source>Step</source>
-            <translation>单步</translation>
-        </message>
-        <message>
-            <source>Speed</source>
-            <translation>速度</translation>
-        </message>
-        <message>
             <source>Slow motion follows the packets of the selected node</source>
             <translation>慢动作会跟随所选节点的数据包</translation>
-        </message>
-        <message>
-            <source>Slow motion</source>
-            <translation>慢动作</translation>
-        </message>
-        <message>
-            <source>%1× speed</source>
-            <translation>%1× 速度</translation>
-        </message>
-        <message>
-            <source>Play</source>
-            <translation>播放</translation>
         </message>
         <message>
             <source>Advance to the next caption, or else to the next packet or decision (F6)</source>
@@ -16389,14 +16489,6 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Cluster</source>
             <translation>集群</translation>
-        </message>
-        <message>
-            <source>Map</source>
-            <translation>拓扑图</translation>
-        </message>
-        <message>
-            <source>Table</source>
-            <translation>表格</translation>
         </message>
     </context>
     <context>
@@ -16917,6 +17009,10 @@ links down</source>
             <source>Export CSV…</source>
             <translation>导出 CSV…</translation>
         </message>
+        <message>
+            <source>Run experiment</source>
+            <translation>运行实验</translation>
+        </message>
     </context>
     <context>
         <name>LessonBar</name>
@@ -17003,6 +17099,10 @@ links down</source>
         <message>
             <source>+%1 ms</source>
             <translation>+%1 毫秒</translation>
+        </message>
+        <message>
+            <source>%1 Select “Store message payloads” in History settings.</source>
+            <translation>%1 请在历史记录设置中选中“保存消息载荷”。</translation>
         </message>
     </context>
     <context>
@@ -17098,12 +17198,28 @@ links down</source>
             <source>A measurement is in progress.</source>
             <translation>正在测量。</translation>
         </message>
+        <message>
+            <source>The member lists agree on the metadata of every node.</source>
+            <translation>各成员列表中每个节点的元数据均一致。</translation>
+        </message>
     </context>
     <context>
         <name>DeliveryListModel</name>
         <message>
             <source>First copy from %1</source>
             <translation>首个副本来自 %1</translation>
+        </message>
+        <message>
+            <source>Confirmed after</source>
+            <translation>确认时间</translation>
+        </message>
+        <message>
+            <source>Sent after</source>
+            <translation>发出时间</translation>
+        </message>
+        <message>
+            <source>Failed after</source>
+            <translation>失败时间</translation>
         </message>
     </context>
     <context>
@@ -17398,6 +17514,10 @@ links down</source>
         <message>
             <source>Save capture…</source>
             <translation>保存抓包…</translation>
+        </message>
+        <message>
+            <source>Limits of the checks</source>
+            <translation>检查的局限</translation>
         </message>
     </context>
     <context>
@@ -17894,6 +18014,109 @@ links down</source>
         <message>
             <source>Resume</source>
             <translation>恢复</translation>
+        </message>
+    </context>
+    <context>
+        <name>CaptionBar</name>
+        <message>
+            <source>Play or pause the demo, including the timers of its nodes (F5)</source>
+            <translation>播放或暂停演示，包括其节点的计时器 (F5)</translation>
+        </message>
+        <message>
+            <source>Advance to the next caption, or else by one protocol period (F6)</source>
+            <translation>前进到下一条解说；若没有，则前进一个协议周期 (F6)</translation>
+        </message>
+        <message>
+            <source>Slow motion slows down the nodes and their packets</source>
+            <translation>慢动作会放慢节点及其数据包</translation>
+        </message>
+        <message>
+            <source>Lesson %1</source>
+            <translation>第 %1 课</translation>
+        </message>
+    </context>
+    <context>
+        <name>DemoPlaybackController</name>
+        <message>
+            <source>Play or pause the demo</source>
+            <translation>播放或暂停演示</translation>
+        </message>
+        <message>
+            <source>Step the demo</source>
+            <translation>单步运行演示</translation>
+        </message>
+        <message>
+            <source>Play</source>
+            <translation>播放</translation>
+        </message>
+        <message>
+            <source>The demo is paused</source>
+            <translation>演示已暂停</translation>
+        </message>
+        <message>
+            <source>The captions follow only the live demo.</source>
+            <translation>解说只跟随实时演示。</translation>
+        </message>
+        <message>
+            <source>Kill a node and watch the others find out.</source>
+            <translation>终止一个节点，看看其他节点如何发现。</translation>
+        </message>
+        <message>
+            <source>Available only in the demo</source>
+            <translation>仅在演示中可用</translation>
+        </message>
+    </context>
+    <context>
+        <name>LatestMessages</name>
+        <message>
+            <source>Latest messages</source>
+            <translation>最新消息</translation>
+        </message>
+        <message>
+            <source>No messages</source>
+            <translation>暂无消息</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlaybackButtons</name>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Step</source>
+            <translation>单步</translation>
+        </message>
+        <message>
+            <source>Speed</source>
+            <translation>速度</translation>
+        </message>
+        <message>
+            <source>Slow motion</source>
+            <translation>慢动作</translation>
+        </message>
+        <message>
+            <source>%1× speed</source>
+            <translation>%1× 速度</translation>
+        </message>
+        <message>
+            <source>Play</source>
+            <translation>播放</translation>
+        </message>
+    </context>
+    <context>
+        <name>ViewSwitch</name>
+        <message>
+            <source>Table</source>
+            <translation>表格</translation>
+        </message>
+        <message>
+            <source>Map</source>
+            <translation>拓扑图</translation>
+        </message>
+        <message>
+            <source>Both</source>
+            <translation>并排</translation>
         </message>
     </context>
 </TS>
