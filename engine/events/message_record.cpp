@@ -115,6 +115,12 @@ base::Phrase summarizeRecipients(const MessageRecord& message) {
     if (counts.failed > 0) {
         return base::phrase("{0}, {1} failed", formatReach(message), counts.failed);
     }
+    const auto unread = std::ranges::count(message.recipients, DeliveryEvidence::TcpWritten,
+                                           &RecipientResult::evidence);
+    if (unread > 0) {
+        return base::phrase("{0}, but {1} may not have read it", formatReach(message),
+                            static_cast<std::size_t>(unread));
+    }
     if (counts.total() > 0) {
         return formatReach(message);
     }

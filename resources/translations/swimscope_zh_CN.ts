@@ -10639,6 +10639,10 @@
             <source>“{0}” has reached {1} of {2} nodes in {3}. The rest are unreachable or frozen.</source>
             <translation>“{0}”在 {3}内到达了 {2} 个节点中的 {1} 个。其余节点不可达或已冻结。</translation>
         </message>
+        <message>
+            <source>{0}, but {1} may not have read it</source>
+            <translation>{0}，但有 {1} 个可能未读取</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -12870,6 +12874,11 @@ lastseen&gt;10s 匹配超过 10 秒未确认存活的节点（单位：ms、s、
         <message>
             <source>Standard input</source>
             <translation>标准输入</translation>
+        </message>
+        <message>
+            <source>%1 in %2</source>
+            <comment>node, cluster</comment>
+            <translation>%2 中的 %1</translation>
         </message>
     </context>
     <context>

@@ -125,7 +125,7 @@ class ConsoleTest(Case):
     def test_a_question_does_not_take_a_partly_typed_command(self):
         self.launch("")
         self.expect_line("")
-        other = SwimscopeNode("other", self.network.address(), meta="role=storage")
+        other = GoPeer("other", self.network.address(), meta="role=storage")
         self.terminal.type(f"join {other.address}\ny")
         self.terminal.wait_ending("Join? [y/N]")
         self.terminal.press("Enter")
@@ -133,11 +133,11 @@ class ConsoleTest(Case):
         self.assertEqual(other.alive(), {"other"})
 
     def test_consent_starts_the_join(self):
-        other = SwimscopeNode("other", self.network.address(), meta="role=storage")
+        other = GoPeer("other", self.network.address(), meta="role=storage")
         self.launch(f"join {other.address}")
         self.terminal.wait_ending("Join? [y/N]")
         self.terminal.type("y\n")
-        other.wait_event("joined", node="local")
+        other.wait_event("join", node="local")
         self.terminal.wait("connection joined")
         self.expect_line("")
         self.assertEqual(self.terminal.text().count("may assign work"), 1, self.terminal.text())

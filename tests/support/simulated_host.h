@@ -224,6 +224,11 @@ public:
 private:
     class Socket;
 
+    static bool isLocalNode(io::StateMachine* machine) {
+        return dynamic_cast<app_protocols::AppNode*>(machine) != nullptr ||
+               dynamic_cast<FaultInjector*>(machine) != nullptr;
+    }
+
     /// A socket at one address of the host. The simulator cannot detach a state machine, so a port
     /// outlives its socket and then drops all traffic.
     struct Port final : io::StateMachine {
@@ -290,7 +295,7 @@ private:
                 }
                 if (const auto* open = std::get_if<io::OpenStream>(&action)) {
                     streams.insert(open->id.value);
-                    host.nodeConnections += dynamic_cast<app_protocols::AppNode*>(machine) ? 1 : 0;
+                    host.nodeConnections += isLocalNode(machine) ? 1 : 0;
                 } else if (const auto* close = std::get_if<io::CloseStream>(&action)) {
                     streams.erase(close->id.value);
                 }
@@ -340,7 +345,7 @@ private:
         base::Endpoint localEndpoint() const override { return m_bound; }
         void attach(io::StateMachine& machine, std::function<const wire::Security&()> security,
                     PeerPredicate involvesPoller) override {
-            m_isNode = dynamic_cast<app_protocols::AppNode*>(&machine) != nullptr;
+            m_isNode = isLocalNode(&machine);
             m_machine = &machine;
             if (m_host.packets && security) {
                 m_machine = &m_tap.emplace(

@@ -73,7 +73,12 @@ void collectProtocolEvidence(const Observations& observed, Evidence& evidence) {
     ProtocolEvidenceCollector collector(observed, evidence);
     for (auto& [member, node] : evidence.nodes) {
         const bool isPollFailing = node.reach && node.reach->isFetchFailing();
-        if (isPollFailing && node.status.verdict() != Verdict::Left && !node.status.isVisitor()) {
+        if (!isPollFailing || node.status.verdict() == Verdict::Left || node.status.isVisitor()) {
+            continue;
+        }
+        // The check of a silent node tries TLS, which Swimscope never uses and reports as an error.
+        const bool isSilent = node.reach->failsWith(poller::FetchError::Unresponsive);
+        if (!isSilent || !node.status.runsSwimscope()) {
             node.facts = node.facts | collector.examine(std::string(node.name()), *node.reach);
         }
     }

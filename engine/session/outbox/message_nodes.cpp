@@ -86,6 +86,7 @@ std::string findOnlyNodeAt(const diagnosis::ClusterStatus& status, const base::E
 GossipedMessage describeGossipedMessage(const swim::Node& node, swim::CommandId id,
                                         events::Delivery delivery, base::BytesView bytes) {
     GossipedMessage gossip{id, delivery, bytes};
+    gossip.sender = node.options().name;
     forEachLivePeer(node, [&gossip](const swim::Identity& peer) {
         gossip.recipients.emplace_back(peer.name());
         if (app_protocols::isSwimscope(peer) || hasDemoIdentity(peer.name(), peer.meta())) {

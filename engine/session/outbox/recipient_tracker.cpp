@@ -283,7 +283,7 @@ void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
         message.addRecipient(node);
     }
     if (isMeantForAllNodes(gossip)) {
-        addUnreachedNodes(message);
+        addUnreachedNodes(message, gossip.sender);
     }
     if (gossip.delivery == events::Delivery::UserEvent) {
         if (auto event = app_protocols::decodeSerfUserEvent(gossip.bytes.subspan(1))) {
@@ -294,13 +294,14 @@ void RecipientTracker::trackGossip(const GossipedMessage& gossip) {
     recordBytes(gossip.id, gossip.bytes);
 }
 
-void RecipientTracker::addUnreachedNodes(Message& message) const {
+void RecipientTracker::addUnreachedNodes(Message& message, const std::string& sender) const {
     if (!m_status) {
         return;
     }
     for (const diagnosis::MemberStatus& member : m_status->members) {
         const std::string name(member.name());
-        if (!message.recipients.contains(name) && mayBeRunningPeer(*m_status, member)) {
+        const bool isMissing = name != sender && !message.recipients.contains(name);
+        if (isMissing && mayBeRunningPeer(*m_status, member)) {
             message.addRecipient(name).result.reason =
                 base::phrase("Not alive in the local node's member list");
         }

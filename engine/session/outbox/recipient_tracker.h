@@ -27,6 +27,8 @@ struct GossipedMessage {
     std::set<std::string> swimscopeNodes{};
     /// Time after the last transmission in which relays reach every connected node.
     base::Duration spreadTime{};
+    /// The name of the local node.
+    std::string sender{};
 };
 
 /// Collects, for each sent message, the strongest evidence that each recipient has received it, and
@@ -140,7 +142,7 @@ private:
 
     Message& addMessage(base::Instant now, events::MessageRecord sent);
     /// Adds the nodes that may be running although the local node does not list them as live.
-    void addUnreachedNodes(Message& message) const;
+    void addUnreachedNodes(Message& message, const std::string& sender) const;
     Messages::iterator findByCommand(swim::CommandId id);
     void handleResult(base::Instant now, const swim::CommandResult& result);
     void handleView(base::Instant now, const poller::MemberView& view);

@@ -198,8 +198,12 @@ Banner::Message BannerController::describeJoin() const {
         case Kind::Offline:
             return {Banner::Severity::Warning, tr("No network"), reason};
         case Kind::Crashed:
-        case Kind::Frozen:
-            return {Banner::Severity::Warning, {}, reason};
+        case Kind::Frozen: {
+            // Such a banner and the alarm that the fault causes do not hide each other.
+            Banner::Message message{Banner::Severity::Warning, {}, reason};
+            message.isDismissible = true;
+            return message;
+        }
         case Kind::Left:
             return {Banner::Severity::Info, tr("Disconnected"), reason};
         default:

@@ -50,8 +50,8 @@ ConnectionController::ConnectionController(SessionBridge& bridge, ProfileStore& 
         if (!m_awaitsResponse && m_bridge.isMonitoring() &&
             !m_bridge.status().clock().isReplaying()) {
             checkForReplacedCluster();
-            rememberClusterSize();
             rememberFounder();
+            rememberClusterSize();
         }
     });
     // A dialog must not open while the bridge is still completing the shutdown.
@@ -275,7 +275,10 @@ void ConnectionController::rememberClusterSize() {
     constexpr std::chrono::seconds kSizeUpdateInterval(10);
     const QString product =
         QString::fromStdString(std::string(m_bridge.status().cluster().product().traits().name));
-    const int count = confirmationContext().livePeers;
+    const int peers = confirmationContext().livePeers;
+    // The local node belongs to a Swimscope cluster, but not to another program's.
+    const bool countsLocalNode = !m_storedDetails.founder.isEmpty() && m_bridge.status().isMember();
+    const int count = peers > 0 && countsLocalNode ? peers + 1 : peers;
     const bool isNewProduct = m_storedDetails.nodeCount == 0 || product != m_storedDetails.product;
     const bool isNewSize = count != m_storedDetails.nodeCount && m_nextSizeUpdate.hasExpired();
     if (count == 0 || (!isNewProduct && !isNewSize)) {

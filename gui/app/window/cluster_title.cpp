@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/app_protocols/member_role.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/main_tool_bar.h"
@@ -68,7 +69,14 @@ void ClusterTitle::refresh() {
     const ClusterProfile& cluster = m_connections.clusterProfile();
     const bool production = cluster.production && status.capabilities().isRealTime;
     m_widgets.toolBar->setProduction(production);
-    const QString title = production ? tr("%1 (production)").arg(name()) : name();
+    QString title = production ? tr("%1 (production)").arg(name()) : name();
+    // The windows of one Swimscope cluster differ only in their node.
+    const NodeRecord* local = m_bridge.nodes().record(status.nodeName());
+    const bool isMember = local != nullptr && !status.isDemo() &&
+                          app_protocols::isInSwimscopeCluster(*local->status.identity());
+    if (isMember && local->name().escaped() != name()) {
+        title = tr("%1 in %2", "node, cluster").arg(local->name().escaped(), title);
+    }
     const QString fullTitle = m_bridge.findings().headline().makeTitle(title);
     const QString pattern =
         status.clock().isReplaying() ? tr("Replay: %1 - Swimscope") : tr("%1 - Swimscope");

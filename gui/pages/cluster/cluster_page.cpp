@@ -1,5 +1,6 @@
 #include "gui/pages/cluster/cluster_page.h"
 
+#include <QLayout>
 #include <QSplitter>
 #include <QTableView>
 #include <algorithm>
@@ -140,7 +141,11 @@ void ClusterPage::balanceHeights() {
         nodesHeight = std::max(nodesHeight, total - lowered);
     } else if (m_map->isHidden() && rowsHeight > 0) {
         const int rowsTop = table.viewport()->mapTo(m_nodes, QPoint()).y();
-        const int needed = rowsTop + rowsHeight + table.frameWidth();
+        // The demo's captions are below the rows.
+        const QLayout& column = *m_nodes->layout();
+        const QLayoutItem& last = *column.itemAt(column.count() - 1);
+        const int footer = last.widget()->isAncestorOf(&table) ? 0 : last.sizeHint().height();
+        const int needed = rowsTop + rowsHeight + table.frameWidth() + footer;
         const int available = total - m_messages->heightForRows(kPreferredConsoleRows);
         const int fitted = std::clamp(available, needed, needed + kSpareTableRows * rowHeight);
         nodesHeight = std::min(nodesHeight, fitted);

@@ -91,6 +91,9 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     if (!security) {
         return security.failure();
     }
+    if (m_setup.role != app_protocols::ClusterRole::None) {
+        options->versions.dMax = std::to_underlying(m_setup.role);
+    }
     if (m_config.context.tuneNode) {
         m_config.context.tuneNode(*options);
     }
@@ -104,9 +107,6 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     options->lateAckTime = poller::kLateAckTime;
     options->peerFilter = m_filter;
     options->versions.pCur = security->protocolVersion = m_setup.protocolVersion;
-    if (m_setup.role != app_protocols::ClusterRole::None) {
-        options->versions.dMax = std::to_underlying(m_setup.role);
-    }
     options->contacts = m_monitor.poller().contacts();
     if (settings.seeds.empty()) {
         // The first node of a cluster is its own seed.
@@ -269,7 +269,11 @@ base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
     if (!broadcast) {
         return broadcast.failure();
     }
-    m_outbox.recipients().trackGossip({id, events::Delivery::Query, broadcast->bytes, recipients});
+    m_outbox.recipients().trackGossip({.id = id,
+                                       .delivery = events::Delivery::Query,
+                                       .bytes = broadcast->bytes,
+                                       .recipients = recipients,
+                                       .sender = m_setup.name});
     m_gossipedQueries.insert(id);
     submit(now, id, *std::move(broadcast));
     return {};

@@ -98,7 +98,7 @@ struct SerfCommands : testing::Test {
         EXPECT_TRUE(agent.awaitNode<swim::NodeJoined>("local"));
     }
     SessionHarness session{serf("local")};
-    SessionHarness agent{agentSettings()};
+    SessionHarness agent{agentSettings(), withoutClusterRole()};
 };
 
 TEST_F(SerfCommands, RejectsMessageThatAgentWouldDiscard) {

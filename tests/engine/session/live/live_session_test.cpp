@@ -129,7 +129,7 @@ LiveSettings agent(const std::string& name) {
 }
 
 TEST(LiveSession, DoesNotJoinUnderTakenName) {
-    SessionHarness twin(agent("twin"));
+    SessionHarness twin(agent("twin"), withoutClusterRole());
     LiveSettings settings = memberSettings("twin");
     settings.seeds = {addressOf(twin)};
     SessionHarness another(settings);

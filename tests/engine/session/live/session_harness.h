@@ -151,6 +151,13 @@ inline LiveSettings memberSettings(const std::string& name) {
     return settings;
 }
 
+/// Removes the app_protocols::ClusterRole of a node that poses as another program.
+inline SessionContext withoutClusterRole() {
+    SessionContext context;
+    context.tuneNode = [](swim::Options& options) { options.versions = swim::Options().versions; };
+    return context;
+}
+
 inline std::string addressOf(SessionHarness& session) {
     const auto* started = session.awaitEvent<events::SessionStarted>();
     return started ? started->address.toString() : "";

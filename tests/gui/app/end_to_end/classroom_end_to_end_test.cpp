@@ -107,6 +107,8 @@ private Q_SLOTS:
             QTRY_COMPARE_WITH_TIMEOUT(app->aliveCount(), 3, kTimeoutMs);
             QVERIFY2(app->window->windowTitle().contains("teacher"),
                      qPrintable(app->window->windowTitle()));
+            QVERIFY(
+                app->window->windowTitle().contains(app->bridge->status().nodeName()->escaped()));
             const auto* connections = app->window->findChild<ConnectionController*>();
             QCOMPARE(connections->recents().list(1).value(0).name, "teacher");
         }

@@ -276,8 +276,10 @@ private Q_SLOTS:
         openWindow();
         QVERIFY(!m_app->window->isFullScreen() && m_app->window->menuBar()->isVisible());
         QCOMPARE(&theme(), &Theme::light());
-        QCOMPARE(m_app->find<QListWidget>("recentList").count(), 1);
-        QVERIFY(m_app->find<QLabel>("recentDetails").text().endsWith("5 nodes"));
+        QCOMPARE(m_app->find<QListWidget>("recentList").count(), 2);
+        const auto& recents = m_app->window->findChild<ConnectionController*>()->recents();
+        QVERIFY(recents.list(2).first().settings.startsCluster());
+        QCOMPARE(recents.list(2).last().details.nodeCount, 5);
         m_app->cluster.reset({});
         observe();
         verifyNoTraces();

@@ -44,11 +44,12 @@ class JoinDialogTest : public QObject {
     }
 
 private Q_SLOTS:
-    void startsWithOneSentenceAndTheRisksThatHaveACheckBox() {
+    void startsWithEachEffectAndTheRisksThatHaveACheckBox() {
         using Kind = events::JoinRisk::Kind;
         events::JoinPlan plan = makePlan("id=1");
         plan.risks = {{Kind::UnknownProgram, base::verbatim("Dials 10.0.0.1:80. Reason.")},
-                      {Kind::UnknownProgram, base::verbatim("Minor.")},
+                      {Kind::UnknownProgram, base::verbatim("Assigns work.")},
+                      {Kind::Membership, base::verbatim("Minor.")},
                       {Kind::Merge, base::verbatim("Merges. Forever.")}};
         JoinDialog dialog(plan, "kv", false, nullptr);
         dialog.show();
@@ -62,7 +63,7 @@ private Q_SLOTS:
             }
             return texts.join('|');
         };
-        QVERIFY(readLabels().startsWith("Dials 10.0.0.1:80.|Merges. Forever.|"));
+        QVERIFY(readLabels().startsWith("Dials 10.0.0.1:80.\nAssigns work.|Merges. Forever.|"));
         QVERIFY(!readLabels().contains("Minor."));
         QVERIFY(dialog.findChild<QWidget*>("joinComparison")->isVisible());
         dialog.findChild<QPushButton*>("joinDetailsButton")->click();

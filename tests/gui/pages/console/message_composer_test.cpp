@@ -276,7 +276,7 @@ private Q_SLOTS:
         QVERIFY(!message.envelope);
     }
 
-    void addsTheEnvelopeOnlyWhenChecked() {
+    void countsTheEnvelopeTowardTheLimit() {
         m_composer->findChild<QPushButton*>("payloadOptionsButton")->click();
         QVERIFY(m_composer->findChild<QCheckBox*>("envelope")->isHidden());
         m_composer->setNodes({"db-1"}, {{"db-1", {findProduct("plain"), /*isSwimscope=*/true}}});
@@ -285,6 +285,7 @@ private Q_SLOTS:
             {.limits = {.raw = {.reliable = 100}, .envelope = {.reliable = 60}}});
         QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
         editor().setPlainText(QString(100, 'x'));
+        m_composer->findChild<QCheckBox*>("envelope")->click();
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->findChild<QCheckBox*>("envelope")->click();
         QVERIFY(!m_composer->validationError().isEmpty());
@@ -293,7 +294,7 @@ private Q_SLOTS:
         QVERIFY(first(sent).envelope);
     }
 
-    void broadcastsInTheEnvelopeOnlyAmongSwimscopeNodes() {
+    void usesTheEnvelopeOnlyAmongSwimscopeNodes() {
         const swimscope::diagnosis::Recipient swimscopeNode{findProduct("plain"), true};
         const auto sendsEnvelope = [this] {
             QSignalSpy sent(m_composer.get(), &MessageComposer::sendRequested);
@@ -302,7 +303,13 @@ private Q_SLOTS:
             return first(sent).envelope;
         };
         m_composer->setNodes({"db-1"}, {{"db-1", swimscopeNode}});
+        QVERIFY(sendsEnvelope());
+        m_composer->setNodes({"db-1", "go"},
+                             {{"db-1", swimscopeNode}, {"go", {findProduct("plain")}}});
+        m_composer->editMessage({.nodes = {"db-1"}, .envelope = true});
+        m_composer->setTarget("go");
         QVERIFY(!sendsEnvelope());
+        m_composer->setNodes({"db-1"}, {{"db-1", swimscopeNode}});
         selectBroadcast();
         QVERIFY(sendsEnvelope());
         m_composer->setNodes({"db-1", "go"},

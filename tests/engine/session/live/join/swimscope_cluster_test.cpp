@@ -133,9 +133,21 @@ TEST_F(SwimscopeCluster, AFrozenNodeIsHungAndReturnsWhenItResumes) {
         ASSERT_TRUE(execute(students[2], SetFaultCommand{Fault::None}));
         network.runFor(15s);
         EXPECT_EQ(students[0].verdictOf("bo"), diagnosis::Verdict::Alive);
+        EXPECT_TRUE(students[2].last<swim::PeerInputRejected>().reason.empty());
         network.runFor(15min);
         expectHealthy();
     }
+}
+
+TEST_F(SwimscopeCluster, AMessageToAFrozenNodeIsNotSummarizedAsASuccess) {
+    startClass();
+    ASSERT_TRUE(execute(students[2], SetFaultCommand{Fault::Freeze}));
+    const swim::CommandId first = students[0].host.submit(SendCommand{"ana", base::toBytes("hi")});
+    students[0].host.submit(
+        SendCommand{.node = "bo", .payload = base::toBytes("hi"), .group = first});
+    network.runFor(15s);
+    EXPECT_EQ(events::formatMessageResult(*students[0].last<events::MessageRef>()).english(),
+              "Sent to 2 of 2, but 1 may not have read it");
 }
 
 TEST_F(SwimscopeCluster, TheLastNodeReportsTheDeathsOfItsPeersAndAdmitsThemAgain) {
@@ -195,6 +207,7 @@ TEST_F(SwimscopeCluster, ANodeWithAnyMetadataRemainsASwimscopeNode) {
     }
     ASSERT_TRUE(execute(teacher, BroadcastCommand{base::toBytes("all"), "", std::nullopt}));
     EXPECT_EQ(bo.last<events::MessageRef>()->header->author, "teacher");
+    EXPECT_EQ(teacher.last<events::MessageRef>()->counts.total(), 2U);
 }
 
 TEST_F(SwimscopeCluster, AProgramInTheClusterReceivesNoEnvelope) {
