@@ -1,5 +1,6 @@
 #include "gui/pages/nodes/node_delegate.h"
 
+#include <QAbstractItemView>
 #include <QFontMetrics>
 #include <QPainter>
 #include <algorithm>
@@ -167,6 +168,28 @@ void paintNumber(QPainter& painter, const QRect& content, const QModelIndex& ind
         {{index.data(Qt::DisplayRole).toString(), color, fontForRole(FontRole::Body)}});
 }
 
+/// Returns the part of `content` that is inside the viewport of the delegate's view.
+QRect clipToViewport(const QRect& content, const NodeDelegate& delegate) {
+    const auto* view = qobject_cast<const QAbstractItemView*>(delegate.parent());
+    if (view == nullptr) {
+        return content;
+    }
+    QRect visible = content;
+    visible.setLeft(std::max(content.left(), 0));
+    visible.setRight(std::min(content.right(), view->viewport()->width() - 1));
+    return visible;
+}
+
+/// Returns true if the cell has a number that would be cut by the column or by the viewport.
+bool hasClippedNumber(const QModelIndex& index, const QRect& content, const QRect& visible) {
+    if (index.column() >= NodeTableModel::ColumnCount || !nodeColumn(index.column()).isNumber) {
+        return false;
+    }
+    const QSize cell = textCellSize(index.data().toString(), fontForRole(FontRole::Body));
+    const int textWidth = cell.width() - 2 * kCellPadding;
+    return visible.right() < content.right() || visible.width() < textWidth;
+}
+
 QColor lossColor(Record record) {
     if (displayedLoss(record).value_or(0) > 0) {
         return record.state() == MemberState::Dead ? theme().deadText : theme().suspectText;
@@ -253,6 +276,11 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
         RowDelegate::paintContent(painter, content, index);
         return;
     }
+    const QRect visible = clipToViewport(content, *this);
+    // A part of a number reads as another number.
+    if (hasClippedNumber(index, content, visible)) {
+        return;
+    }
     const bool stale = isStale(index);
     painter.setOpacity(stale ? kStaleRowOpacity : 1);
     switch (index.column()) {
@@ -264,7 +292,8 @@ void NodeDelegate::paintContent(QPainter& painter, const QRect& content,
             paintName(painter, content, index);
             return;
         case NodeTableModel::Address:
-            paintAddress(painter, content, *record);
+            // The ellipsis shows that the edge of the viewport has cut the address or the port.
+            paintAddress(painter, QRect(content.topLeft(), visible.bottomRight()), *record);
             return;
         case NodeTableModel::Rtt:
             paintNumber(painter, content, index,

@@ -4,11 +4,15 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <algorithm>
 #include <numeric>
 
+#include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/pages/nodes/node_delegate.h"
+#include "gui/widgets/style/type_scale.h"
+#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/widget_kit.h"
 
@@ -24,6 +28,38 @@ constexpr std::chrono::milliseconds kHighlightInterval{1500};
 constexpr int kMaxColumnMenuWidth = 320;
 /// Number of columns after the RTT trend that a narrow table keeps in preference to the trend.
 constexpr qsizetype kColumnsPreferredToTrend = 3;
+/// Width of the name in a table that would otherwise scroll, in pixels at normal zoom.
+constexpr int kNarrowNameWidth = 140;
+/// Width of the glyph and the gap before the text of a state, in pixels.
+constexpr int kStateGlyphWidth = 20;
+
+/// Returns the width of the states on screen. It includes "suspect", so that the most frequent
+/// change of state does not move the columns.
+int measureShownStates(const QTableView& table) {
+    const QFont font = fontForRole(FontRole::Body);
+    int width = textCellSize(TextFormat::stateLabel(MemberState::Suspect), font).width();
+    const int rowCount = table.model()->rowCount();
+    for (int row = std::max(0, table.rowAt(0));
+         row < rowCount && table.rowViewportPosition(row) < table.viewport()->height(); ++row) {
+        const QModelIndex cell = table.model()->index(row, NodeTableModel::StateColumn);
+        width = std::max(width, textCellSize(cell.data().toString(), font).width());
+    }
+    return width + kStateGlyphWidth;
+}
+
+/// Narrows the state and then the name while the columns exceed the viewport, so that the address
+/// and the RTT stay in view.
+void narrowStateAndName(QTableView& table, const QSet<int>& pinned) {
+    const auto narrow = [&](int column, int minimum) {
+        const int excess = table.horizontalHeader()->length() - table.viewport()->width();
+        const int width = table.columnWidth(column);
+        if (excess > 0 && width > minimum && !pinned.contains(column)) {
+            table.setColumnWidth(column, std::max(minimum, width - excess));
+        }
+    };
+    narrow(NodeTableModel::StateColumn, measureShownStates(table));
+    narrow(NodeTableModel::Name, scaled(kNarrowNameWidth));
+}
 
 }  // namespace
 
@@ -41,6 +77,9 @@ NodeTableView::NodeTableView(QWidget* parent) : QTableView(parent) {
             m_highlightTimer.stop();
         }
     });
+    // The delegate omits a number at the edge, so scrolling cannot reuse the painted pixels.
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this,
+            [this] { viewport()->update(); });
     setSortingEnabled(true);
     horizontalHeader()->setSectionsMovable(true);
     horizontalHeader()->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -61,7 +100,10 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
     m_fitter = new ColumnFitter(*this, [](int column) {
         return column < NodeTableModel::ColumnCount && nodeColumn(column).isFreeText;
     });
-    connect(m_fitter, &ColumnFitter::fitted, this, &NodeTableView::columnsFitted);
+    connect(m_fitter, &ColumnFitter::fitted, this, [this] {
+        narrowStateAndName(*this, m_fitter->pinnedColumns());
+        Q_EMIT columnsFitted();
+    });
     horizontalHeader()->setSortIndicator(NodeTableModel::StateColumn, Qt::AscendingOrder);
     setSortingEnabled(true);
     arrangeColumns();

@@ -6,6 +6,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTimer>
+#include <algorithm>
 
 #include "engine/app_protocols/tags.h"
 #include "gui/models/nodes/node_table_model.h"
@@ -13,6 +14,7 @@
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/member_view_builder.h"
+#include "tests/gui/support/painted_text.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope;
@@ -59,6 +61,23 @@ class NodeTableViewTest : public QObject {
         }
         return shown.join(' ');
     }
+    /// Returns the texts that are at least partly in view. A cut text ends with "|".
+    QStringList visibleTexts() const {
+        const QRectF viewport = m_view->viewport()->rect();
+        QStringList texts;
+        for (const PaintedText& line : paintedTexts(*m_view->viewport())) {
+            if (viewport.intersects(line.bounds)) {
+                texts << (viewport.contains(line.bounds) ? line.text : line.text + '|');
+            }
+        }
+        return texts;
+    }
+    /// Starts a new session with one node, and returns the text of its RTT.
+    QString showMeasuredNode(EventBuilder& builder, const std::string& name) {
+        m_model->reset({});
+        applyEvents(builder.joined(name).probeAcked(name, 12.4));
+        return m_model->index(0, NodeTableModel::Rtt).data().toString();
+    }
     /// Starts a new session with four services.
     EventBuilder showServices() {
         m_model->reset({});
@@ -102,6 +121,50 @@ private Q_SLOTS:
         const QModelIndex cell = m_model->index(0, NodeTableModel::Rtt);
         QVERIFY(m_view->columnWidth(cell.column()) >= m_view->sizeHintForIndex(cell).width());
         QTRY_VERIFY(m_view->horizontalScrollBar()->maximum() > 0);
+    }
+
+    void showsTheRttBesideTheMap() {
+        // The width of the table in the view "Both" of a window of 1280 pixels.
+        m_view->resize(469, 300);
+        for (const char* name : {"payment-service-04", "checkout-7d9f8b6c5-x2k4q-eu-central-1"}) {
+            EventBuilder builder;
+            const QString rtt = showMeasuredNode(builder, name);
+            QVERIFY(rtt.startsWith("12.4"));
+            QTRY_COMPARE(titles(), "State Name Address RTT");
+            QTRY_COMPARE_LE(m_view->horizontalHeader()->length(), m_view->viewport()->width());
+            QVERIFY(visibleTexts().contains(rtt));
+            const int stateWidth = m_view->columnWidth(NodeTableModel::StateColumn);
+            applyEvents(builder.suspected(name, "db-1"));
+            QCoreApplication::processEvents();
+            QVERIFY(visibleTexts().contains("suspect"));
+            QCOMPARE(m_view->columnWidth(NodeTableModel::StateColumn), stateWidth);
+        }
+    }
+
+    void showsANumberWholeOrNotAtAll() {
+        EventBuilder builder;
+        const QString rtt = showMeasuredNode(builder, "payment-service-04");
+        const auto showsPartOfRtt = [&] {
+            return std::ranges::any_of(visibleTexts(), [&](const QString& text) {
+                return text.startsWith("12") && text != rtt;
+            });
+        };
+        for (int width = 480; width > 300; width -= 5) {
+            m_view->resize(width, 300);
+            QCoreApplication::processEvents();
+            QVERIFY2(!showsPartOfRtt(), qPrintable(visibleTexts().join(' ')));
+        }
+        QVERIFY(!visibleTexts().contains(rtt));
+        QScrollBar& bar = *m_view->horizontalScrollBar();
+        QTRY_VERIFY(bar.maximum() > 0);
+        bar.setValue(bar.maximum());
+        QVERIFY(visibleTexts().contains(rtt));
+
+        m_view->resize(900, 300);
+        const QVariantMap widths{{QString::number(NodeTableModel::Rtt), 55}};
+        m_view->setColumnStates({{"widths", widths}});
+        QCoreApplication::processEvents();
+        QVERIFY2(!showsPartOfRtt(), qPrintable(visibleTexts().join(' ')));
     }
 
     void ordersMetadataColumnsOnce() {
