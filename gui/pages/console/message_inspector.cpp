@@ -63,6 +63,9 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
     m_resendToUnknown = makeButton(body, QStringLiteral("resendToUnknownButton"));
     m_delivery = new DeliveryView(m_resendToUnknown, body);
     m_capture = new CaptureOffer(body, QStringLiteral("messageCapture"), QBoxLayout::TopToBottom);
+    // The scroll area sums the size hints, and the editor's hint is zero. The hint of a layout
+    // includes the minimum height, which would otherwise be taken from the list of recipients.
+    QBoxLayout* payload = makeColumnLayout(nullptr, {m_payload->editor()});
     QBoxLayout* column =
         makeColumnLayout(body,
                          {m_title,
@@ -71,7 +74,7 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
                           makeButtons(),
                           Spacing{10},
                           makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}),
-                          {m_payload->editor(), 1},
+                          {payload, 1},
                           m_details,
                           Spacing{12},
                           m_delivery,

@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTableView>
@@ -630,6 +631,40 @@ private Q_SLOTS:
         m_view->inspector().show();
         QTRY_COMPARE(findTruncatedText(m_view->inspector(), Tooltips::NotAllowed).join('\n'), "");
         QCOMPARE(deliveryList().verticalScrollBar()->maximum(), 0);
+    }
+
+    void reachesTheLastRecipientBelowAnyPayload_data() {
+        QTest::addColumn<QByteArray>("payload");
+        QTest::newRow("one line") << QByteArray("ping");
+        QTest::newRow("JSON") << QByteArray(R"({"op":"invalidate","key":"a","ttl":30,"by":"vm"})");
+        QTest::newRow("many lines") << QByteArray("a\n").repeated(50);
+    }
+
+    void reachesTheLastRecipientBelowAnyPayload() {
+        QFETCH(QByteArray, payload);
+        auto* capture = new QAction(m_view.get());
+        capture->setWhatsThis(QString("A hint that wraps. ").repeated(6));
+        m_view->findChild<MessageInspector*>()->setCaptureAction(*capture);
+        m_model->apply(EventBuilder()
+                           .sent(1, "", payload.toStdString(), Delivery::Broadcast)
+                           .recipients(1, {.confirmed = 2, .unknown = 1},
+                                       {{"a"},
+                                        {"b", DeliveryEvidence::CopyReceived, 5ms},
+                                        {"c", DeliveryEvidence::CopyReceived, 9ms}})
+                           .take());
+        table().selectRow(0);
+        m_view->inspector().show();
+        auto& scroll = *m_view->findChild<QScrollArea*>("messageScroll");
+        const auto showsLastRow = [&] {
+            scroll.verticalScrollBar()->setValue(scroll.verticalScrollBar()->maximum());
+            const QWidget& list = *deliveryList().viewport();
+            return list.visibleRegion().contains(list.rect().bottomLeft());
+        };
+        for (int height = 590; height > 300; height -= 40) {
+            m_view->inspector().setGeometry(0, 0, 340, height);
+            QCoreApplication::processEvents();
+            QTRY_VERIFY2(showsLastRow(), qPrintable(QString::number(height)));
+        }
     }
 
     void scrollsThroughManyRecipientsByKeyboard() {
