@@ -60,6 +60,7 @@ void passCallbacks(Cluster& cluster, const Cluster::Callback& callback, const st
     cluster.ping("a", Completion());
     cluster.ping("a", std::bind(handleResult, std::placeholders::_1));
     cluster.ping("a", [](auto&& result) { return result.ok; });
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): a program may take the result by value.
     cluster.ping("a", [text](OperationResult result) { return result.text == text; });
 }
 
@@ -103,6 +104,7 @@ template <typename Char>
 struct std::formatter<Message, Char> : Own {};
 template <typename Enum>
     requires std::is_enum_v<Enum>
+// NOLINTNEXTLINE(bugprone-std-namespace-modification): programs do this, so it must compile.
 struct std::formatter<Enum> : Own {};
 static_assert(std::is_base_of_v<Own, std::formatter<Member>>);
 static_assert(std::is_base_of_v<Own, std::formatter<Message>>);
