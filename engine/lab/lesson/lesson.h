@@ -86,6 +86,11 @@ struct Exercise {
         sim::ScriptAssertion condition;
         Translations explanation = {};
     };
+    /// A goal that only the prober's own probe reaches, unlike a suspicion, which peers can send.
+    struct FailedProbe {
+        HostId prober = kNoHost;
+        HostId target = kNoHost;
+    };
 
     Translations text;
     Translations hint;
@@ -97,6 +102,8 @@ struct Exercise {
     std::vector<Offer> offers;
     std::vector<Failure> failures;
     std::vector<sim::ScriptAssertion> goals;
+    /// A further goal, which is true only at the instant at which the probe fails.
+    std::optional<FailedProbe> failedProbe;
     /// Sorted by time, which counts from the start of the run.
     std::vector<Action> solution;
 };

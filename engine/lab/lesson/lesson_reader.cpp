@@ -227,12 +227,20 @@ private:
             exercise.failures.push_back({sim::readAssertion(reader)});
             m_explanation = &exercise.failures.back().explanation;
         } else if (keyword == "done") {
-            exercise.goals.push_back(sim::readAssertion(reader));
+            readGoal(exercise, reader);
             m_explanation = &exercise.explanation;
         } else {
             readSolution(exercise, reader);
         }
         return true;
+    }
+
+    static void readGoal(Exercise& exercise, TokenReader& reader) {
+        if (reader.tryConsume("failed-probe")) {
+            exercise.failedProbe = {reader.readHost(), reader.readHost()};
+        } else {
+            exercise.goals.push_back(sim::readAssertion(reader));
+        }
     }
 
     static std::uint32_t readSpeed(TokenReader& reader) {

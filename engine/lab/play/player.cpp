@@ -68,6 +68,12 @@ bool isProbingSubject(const Scene& scene, const Display& display) {
     return probe && display.subjects.contains(probe->target);
 }
 
+void finishSeek(Playback& playback) {
+    while (playback.isSeeking()) {
+        playback.tick({});
+    }
+}
+
 GossipSettings readGossipSettings(const Run& run) {
     const swim::Options options =
         sim::restrictToProtocol(run.cluster().options().node, run.protocol());
@@ -225,9 +231,7 @@ void Player::playFromEndOfScript(std::vector<Action> actions) {
     m_playback.open(m_lesson, m_lesson->script.cluster.protocol, std::move(actions),
                     base::Instant(m_lesson->script.duration));
     // The choices must work immediately. Staging has limited the script to kMaxLessonEvents.
-    while (m_playback.isSeeking()) {
-        m_playback.tick({});
-    }
+    finishSeek(m_playback);
     const Display display = findFinalDisplay(*m_lesson);
     m_playback.select({display.subjects.empty() ? kNoHost : *display.subjects.begin()});
     m_playback.setSpeed(m_lesson->exercise ? m_lesson->exercise->speed : Playback::kSlowMotion);
@@ -335,9 +339,16 @@ void Player::tick(base::Duration elapsed) {
     }
     const bool wasOpen = isExerciseOpen();
     m_playback.tick(elapsed);
-    if (wasOpen && !isExerciseOpen()) {
-        m_playback.setPlaying(false);
+    if (!wasOpen || isExerciseOpen()) {
+        return;
     }
+    const ExerciseResult result = *m_playback.run().exerciseResult();
+    if (result.isSolved && m_lesson->exercise->failedProbe) {
+        // At the end of the frame, the bar would already show the next probe.
+        m_playback.seek(result.at);
+        finishSeek(m_playback);
+    }
+    m_playback.setPlaying(false);
 }
 
 /// An exercise keeps the items that its author chose. The free lab keeps those that are about the
@@ -460,8 +471,8 @@ Prompt Player::promptForExercise(const Locale& locale) const {
         prompt.detail = locale.translate(base::phrase("Hint: {0}", hint));
     } else if (!run.appliedActions().empty()) {
         prompt.detail =
-            locale.translate(base::phrase("This alone does not solve the exercise. Watch the "
-                                          "cluster, and choose another action."));
+            locale.translate(base::phrase("The actions so far do not solve the exercise. Choose "
+                                          "another action, or repeat an earlier one."));
     }
     return prompt;
 }

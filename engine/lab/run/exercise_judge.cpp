@@ -16,9 +16,23 @@ ExerciseJudge::~ExerciseJudge() {
 }
 
 void ExerciseJudge::onEvent(const sim::HostEvent& record) {
-    if (record.instant >= m_start && !m_result) {
-        m_history.onEvent(record);
+    if (record.instant < m_start || m_result) {
+        return;
     }
+    m_history.onEvent(record);
+    if (isFailedProbeOfGoal(record)) {
+        m_probeFailedAt = record.instant;
+    }
+}
+
+bool ExerciseJudge::isFailedProbeOfGoal(const sim::HostEvent& record) const {
+    const auto* failed = std::get_if<swim::ProbeFailed>(&record.event);
+    const std::optional<Exercise::FailedProbe>& goal = m_exercise.failedProbe;
+    // A script can name a node before the line that adds it.
+    if (!failed || !goal || goal->target > m_cluster.size()) {
+        return false;
+    }
+    return record.observer == goal->prober && failed->node == m_cluster.host(goal->target).name();
 }
 
 void ExerciseJudge::handleAction(const sim::Fault& fault) {
@@ -55,6 +69,9 @@ void ExerciseJudge::update() {
             m_result = ExerciseResult{/*isSolved=*/false, failure.explanation, m_cluster.now()};
             return;
         }
+    }
+    if (m_exercise.failedProbe && m_probeFailedAt != m_cluster.now()) {
+        return;
     }
     if (std::ranges::all_of(m_exercise.goals, [this](const auto& goal) { return isTrue(goal); })) {
         m_result = ExerciseResult{/*isSolved=*/true, m_exercise.explanation, m_cluster.now()};

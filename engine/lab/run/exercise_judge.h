@@ -38,11 +38,14 @@ public:
 private:
     void onEvent(const sim::HostEvent& record) override;
     bool isTrue(const sim::ScriptAssertion& assertion) const;
+    bool isFailedProbeOfGoal(const sim::HostEvent& record) const;
 
     sim::Cluster& m_cluster;
     const Exercise& m_exercise;
     const base::Instant m_start;
     sim::AssertionHistory m_history;
+    /// The latest instant at which the probe of Exercise::failedProbe has failed.
+    std::optional<base::Instant> m_probeFailedAt;
     bool m_hasAction = false;
     /// The first wrong action, and the time of its rejection.
     const Exercise::Offer* m_mistake = nullptr;
