@@ -507,13 +507,14 @@ private:
     }
 
     /// Only the subject gets a state glyph. At another node, it would seem to be that node's state.
+    /// A check mark takes precedence, because the legend counts the subject's receipt too.
     void addNodeGlyph(HostId host) {
         const Rect rect = m_layout.placeGlyph(host);
         const Spread* spread = m_labels.findMarkedSpread();
-        if (host == m_labels.findSubject() && m_subjectLine && m_subjectLine->state) {
-            add(shape::StateGlyph{rect, *m_subjectLine->state});
-        } else if (spread && spread->receipts.contains(host)) {
+        if (spread && spread->receipts.contains(host)) {
             add(shape::CheckMark{rect});
+        } else if (host == m_labels.findSubject() && m_subjectLine && m_subjectLine->state) {
+            add(shape::StateGlyph{rect, *m_subjectLine->state});
         }
     }
 

@@ -213,7 +213,7 @@ PictureLabels::Lines PictureLabels::describeNode(HostId host) const {
             {.text = m_translate(phrase("received: {0}", node.message)), .isUserData = true});
     }
     if (m_display.has(DisplayItem::Messages) && lines.empty()) {
-        lines.push_back({m_translate(phrase("nothing received"))});
+        lines.push_back({m_translate(phrase("no direct message"))});
     }
     addFilter("NotifyMerge", node.mergeFilter, lines);
     addFilter("NotifyAlive", node.aliveFilter, lines);

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/lab/lesson/lesson_reader.h"
+#include "engine/lab/picture/picture.h"
 #include "engine/lab/run/run.h"
 
 namespace swimscope::lab {
@@ -30,6 +31,25 @@ inline Lesson mustReadLesson(std::string_view text = kSmallLab,
 inline base::Instant atSecond(double seconds) {
     return base::Instant(
         std::chrono::round<base::Duration>(std::chrono::duration<double>(seconds)));
+}
+
+template <typename Figure>
+std::vector<Figure> selectFigures(const Picture& picture) {
+    std::vector<Figure> figures;
+    for (const Shape& item : picture.shapes) {
+        if (const auto* figure = std::get_if<Figure>(&item)) {
+            figures.push_back(*figure);
+        }
+    }
+    return figures;
+}
+
+inline PictureOptions makeEnglishOptions(SceneSelection selection = {}) {
+    return {.selection = selection,
+            .translate = &base::Phrase::english,
+            .measureText = [](const std::string& text, Font font) {
+                return 0.55 * font.pixelSize * static_cast<double>(text.size());
+            }};
 }
 
 }  // namespace swimscope::lab

@@ -8,6 +8,7 @@
 
 #include "engine/lab/lesson/lesson_check.h"
 #include "engine/lab/lesson/lesson_stage.h"
+#include "engine/lab/picture/picture.h"
 #include "engine/lab/play/action_text.h"
 #include "engine/lab/play/player.h"
 #include "engine/sim/script/fault_text.h"
@@ -303,16 +304,18 @@ void expectResultDescribesActions(const Player& player, std::size_t first) {
     if (result->isSolved) {
         EXPECT_FALSE(run.hasMistake());
         // The exercises that show a protocol period are about a failed probe.
-        EXPECT_FALSE(labels.describeProbe(frame.now).contains("ack received"));
+        const std::string probe = labels.describeProbe(frame.now);
+        EXPECT_FALSE(probe.contains("ack received"));
+        EXPECT_TRUE(probe.ends_with("no ack in time") || !lesson.exercise->failedProbe) << probe;
         return;
     }
-    // The same run, judged only by its goals, must not be a solution.
+    // The same run, judged only by its goals, must not be a solution, even if the student plays on.
     Lesson lenient = lesson;
     for (Exercise::Offer& offer : lenient.exercise->offers) {
         offer.rejectAfter.reset();
     }
     lab::Run copy(lenient, run.protocol(), run.actions());
-    copy.advance(result->at);
+    copy.advance(result->at + 30s);
     EXPECT_FALSE(copy.exerciseResult().value_or(ExerciseResult()).isSolved);
 }
 
@@ -328,6 +331,57 @@ TEST_P(CourseLesson, ResultDescribesEachPairOfActions) {
                 chooseTwice(player, first, pause, second);
                 expectResultDescribesActions(player, first);
             }
+        }
+    }
+}
+
+TEST_P(CourseLesson, AnExerciseAboutTheProbeOfAPeerEndsWhenThatProbeFails) {
+    const Display display = lesson.exercise ? lesson.exercise->display : Display();
+    if (display.prober == kNoHost || display.has(Display::Item::Health)) {
+        return;
+    }
+    for (base::Duration delay{}; delay < 30s; delay += 370ms) {
+        SCOPED_TRACE(base::toSeconds(delay));
+        std::vector<Action> actions = lesson.exercise->solution;
+        for (Action& action : actions) {
+            action.at += delay;
+        }
+        const std::optional<ExerciseResult> result = attempt(actions, {});
+        ASSERT_TRUE(result && result->isSolved);
+        lab::Run run(lesson, lesson.script.cluster.protocol, actions);
+        run.advance(result->at);
+        const Probe probe = run.recorder().captureScene().node(display.prober).probe.value();
+        EXPECT_TRUE(display.subjects.contains(probe.target));
+        EXPECT_EQ(probe.end, result->at);
+        EXPECT_FALSE(probe.ackedAt);
+    }
+}
+
+TEST_P(CourseLesson, LegendCountsTheCheckMarksOfThePicture) {
+    for (const Step& step : lesson.steps) {
+        const PictureLabels labels(step.scene, step.display, kEnglishLocale.translate);
+        const Spread* spread = labels.findMarkedSpread();
+        if (!spread || !labels.isCrowded()) {
+            continue;
+        }
+        const Picture picture = buildPicture(SceneLayout(Canvas::Wide, step.scene.nodes.size()),
+                                             step.scene, step.display, makeEnglishOptions());
+        // The legend has one check mark of its own.
+        EXPECT_EQ(selectFigures<shape::CheckMark>(picture).size(), spread->receipts.size() + 1)
+            << step.line;
+    }
+}
+
+TEST_P(CourseLesson, NoTextDeniesABroadcastThatANodeHasReceived) {
+    if (!lesson.script.cluster.hasKeyValueStore) {
+        return;
+    }
+    EXPECT_FALSE(lesson.source.contains("received nothing"));
+    for (const Step& step : lesson.steps) {
+        const PictureLabels labels(step.scene, step.display, kEnglishLocale.translate);
+        for (HostId host = 1; host <= step.scene.nodes.size(); ++host) {
+            const bool hasData = !step.scene.node(host).data.empty();
+            EXPECT_FALSE(hasData && labels.summarizeNode(host).contains("nothing")) << step.line;
         }
     }
 }

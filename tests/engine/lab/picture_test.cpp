@@ -7,25 +7,6 @@
 namespace swimscope::lab {
 namespace {
 
-template <typename Figure>
-std::vector<Figure> selectFigures(const Picture& picture) {
-    std::vector<Figure> figures;
-    for (const Shape& item : picture.shapes) {
-        if (const auto* figure = std::get_if<Figure>(&item)) {
-            figures.push_back(*figure);
-        }
-    }
-    return figures;
-}
-
-PictureOptions makeEnglishOptions(SceneSelection selection = {}) {
-    return {.selection = selection,
-            .translate = &base::Phrase::english,
-            .measureText = [](const std::string& text, Font font) {
-                return 0.55 * font.pixelSize * static_cast<double>(text.size());
-            }};
-}
-
 /// The first four peers list the crashed node as dead, and the rest as suspect.
 Scene makeCrashScene(HostId count, HostId crashed) {
     Scene scene;
