@@ -54,7 +54,8 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
                     phrase("How often a running node is declared dead in {0} protocol periods.",
                            kTrialLength),
                     phrase("Measure the false positives at 20% loss. Repeat with IndirectChecks 0, "
-                           "and explain the difference."),
+                           "and explain the difference. To change the value, use File > New free "
+                           "lab and then Experiments (in a browser: Set parameters)."),
                     phrase("Packet loss (%)"),
                     phrase("False positives"),
                     "loss_percent,seed,false_positives",
@@ -66,7 +67,8 @@ ExperimentInfo describeExperiment(ExperimentKind kind) {
     return {phrase("Detection time by SuspicionMult"),
             phrase("The time from a crash until the first node declares the crashed node dead."),
             phrase("Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval "
-                   "of 2 s."),
+                   "of 2 s. To change the value, use File > New free lab and then Experiments (in "
+                   "a browser: Set parameters)."),
             base::verbatim("SuspicionMult"),
             phrase("Detection time (s)"),
             "suspicion_mult,seed,detection_time_s",

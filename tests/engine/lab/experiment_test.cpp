@@ -50,8 +50,13 @@ constexpr ExperimentClaim kExperimentClaims[] = {
          const double ratio = (times.at(128) - times.at(32)) / (times.at(32) - times.at(8));
          return ratio > 0.4 && ratio < 2;
      }},
-    {"12-loss.demo", "In the experiment, the SWIM subset already has false positives at 30% loss.",
-     [](const Means& deaths) { return deaths.at(0) == 0 && deaths.at(30) >= 1; }},
+    {"12-loss.demo",
+     "In the experiment, the SWIM subset has its first false positives at about 20% loss.",
+     [](const Means& deaths) {
+         const auto first =
+             std::ranges::find_if(deaths, [](const auto& point) { return point.second > 0; });
+         return first != deaths.end() && first->first >= 15 && first->first <= 25;
+     }},
 };
 
 /// Checks the answers in docs/guides/lab.md, which must not depend on the student's seed.
@@ -129,6 +134,14 @@ TEST_P(Assignment, AThousandNodesTakeAboutSixPeriodsAsInTheLesson) {
     };
     EXPECT_LT(countInformed(5), 1000);
     EXPECT_EQ(countInformed(7), 1000);
+}
+
+TEST(Experiment, AnAssignmentThatChangesAParameterNamesThePlaceInBothFrontEnds) {
+    for (const ExperimentKind kind : kExperimentKinds) {
+        const std::string text = describeExperiment(kind).assignment.english();
+        EXPECT_EQ(text.contains("File > New free lab"), text.contains("Repeat")) << text;
+        EXPECT_EQ(text.contains("Set parameters"), text.contains("Repeat")) << text;
+    }
 }
 
 TEST(Experiment, EachSentenceOfALessonThatMentionsAnExperimentIsAClaim) {
