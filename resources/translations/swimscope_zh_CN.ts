@@ -4224,10 +4224,6 @@
             <translation>从 {0} 到 {1}</translation>
         </message>
         <message>
-            <source>nothing received</source>
-            <translation>未收到消息</translation>
-        </message>
-        <message>
             <source>{0}: lost</source>
             <translation>{0}：已丢失</translation>
         </message>
@@ -9136,14 +9132,6 @@
             <translation>请预测集群从 8 个节点增长到 128 个节点时更新会慢多少倍，然后实际测量。</translation>
         </message>
         <message>
-            <source>Measure the false positives at 20% loss. Repeat with IndirectChecks 0, and explain the difference.</source>
-            <translation>请测量丢包 20% 时的误报次数，再把 IndirectChecks 设为 0 重新测量，并解释差异。</translation>
-        </message>
-        <message>
-            <source>Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval of 2 s.</source>
-            <translation>请测量 SuspicionMult 每增加 1 会增加多少时间，再把 ProbeInterval 设为 2 秒重新测量。</translation>
-        </message>
-        <message>
             <source>line {0}: expected one correct choice</source>
             <translation>第 {0} 行：应有且只有一个正确选项</translation>
         </message>
@@ -10584,10 +10572,6 @@
             <translation>解答</translation>
         </message>
         <message>
-            <source>This alone does not solve the exercise. Watch the cluster, and choose another action.</source>
-            <translation>仅凭这些还不能完成练习。请观察集群，再选择一项操作。</translation>
-        </message>
-        <message>
             <source>Actions: {0}.</source>
             <translation>操作：{0}。</translation>
         </message>
@@ -10642,6 +10626,22 @@
         <message>
             <source>{0}, but {1} may not have read it</source>
             <translation>{0}，但有 {1} 个可能未读取</translation>
+        </message>
+        <message>
+            <source>Measure the false positives at 20% loss. Repeat with IndirectChecks 0, and explain the difference. To change the value, use File &gt; New free lab and then Experiments (in a browser: Set parameters).</source>
+            <translation>请测量丢包 20% 时的误报次数，再把 IndirectChecks 设为 0 重新测量，并解释差异。要修改该值，请使用“文件 &gt; 新建自由实验”，再打开“实验”菜单（在浏览器中：“设置参数”）。</translation>
+        </message>
+        <message>
+            <source>Measure how much each step of SuspicionMult adds. Repeat with a ProbeInterval of 2 s. To change the value, use File &gt; New free lab and then Experiments (in a browser: Set parameters).</source>
+            <translation>请测量 SuspicionMult 每增加 1 会增加多少时间，再把 ProbeInterval 设为 2 秒重新测量。要修改该值，请使用“文件 &gt; 新建自由实验”，再打开“实验”菜单（在浏览器中：“设置参数”）。</translation>
+        </message>
+        <message>
+            <source>no direct message</source>
+            <translation>没有直接消息</translation>
+        </message>
+        <message>
+            <source>The actions so far do not solve the exercise. Choose another action, or repeat an earlier one.</source>
+            <translation>目前的操作还不能完成练习。请再选择一项操作，或重复之前的操作。</translation>
         </message>
     </context>
     <context>
