@@ -57,7 +57,8 @@ class RecordingTest(DiagnosisCase):
 
     def interrupt(self, poller, path):
         poller.signal(signal.SIGINT)
-        self.assertIn(poller.wait_exit(), (0, 1))
+        # A run that ends before its checks is Incomplete.
+        self.assertIn(poller.wait_exit(), (0, 1, 4))
         self.assertEqual(list(path.parent.iterdir()), [path])
 
     def assert_same_lines(self, live, replayed, event):
