@@ -20,20 +20,20 @@ endif()
 
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
-set(layers platform base wire io swim net library)
+set(folders common/platform common/base node/wire common/io node/swim common/net node/library)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND layers json poller app_protocols diagnosis products events capture recording sim lab course logging session
-    service options cli)
+  list(APPEND folders common/json monitor/poller node/app_protocols monitor/diagnosis products
+    monitor/events monitor/capture monitor/recording simulator/sim simulator/lab simulator/course
+    common/logging monitor/session programs/service programs/options programs/cli)
 endif()
-foreach(layer ${layers})
+foreach(folder ${folders})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.
-  if(SWIMSCOPE_FUZZ AND layer STREQUAL "diagnosis")
+  if(SWIMSCOPE_FUZZ AND folder STREQUAL monitor/diagnosis)
     add_compile_options(-O0)
   endif()
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${layer}/CMakeLists.txt)
-    add_subdirectory(${layer})
-  endif()
+  add_subdirectory(${folder})
 endforeach()
+set(SWIMSCOPE_LAYER_FOLDERS ${folders} PARENT_SCOPE)
 
 # These layers run for every packet and every simulated event.
 if(SWIMSCOPE_FAST_CORE)

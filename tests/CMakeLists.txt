@@ -50,11 +50,11 @@ function(discover_layer_tests layer)
   endif()
 endfunction()
 
-# One test program per engine layer, from every *_test.cpp below tests/engine/<layer>.
-foreach(layer platform base json wire io swim poller app_protocols diagnosis products events capture net library
-        sim lab course logging recording session service cli)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${layer}/*_test.cpp)
-  if(sources AND TARGET swimscope_${layer})
+# One test program per engine layer, from every *_test.cpp in its folder of tests/engine.
+foreach(folder ${SWIMSCOPE_LAYER_FOLDERS})
+  cmake_path(GET folder FILENAME layer)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/engine/${folder}/*_test.cpp)
+  if(sources)
     add_executable(${layer}_test ${sources})
     target_link_libraries(${layer}_test PRIVATE swimscope_${layer} GTest::gtest_main)
     swimscope_use_one_unit(${layer}_test ${layer})

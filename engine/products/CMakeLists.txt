@@ -1,4 +1,4 @@
-# See engine/app_protocols/CMakeLists.txt for why the generated code is a separate library.
+# See engine/node/app_protocols/CMakeLists.txt for why the generated code is a separate library.
 file(GLOB_RECURSE protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.proto)
 add_library(swimscope_products_protobuf STATIC ${protos})
 target_link_libraries(swimscope_products_protobuf PUBLIC protobuf::libprotobuf-lite)

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "engine/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/limits.h"
 
 namespace swimscope::products {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
 
 namespace swimscope::products {
 

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/app_protocols/serf/msgpack.h"
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
+#include "engine/node/app_protocols/serf/msgpack.h"
 
 /// A product converts a protobuf message to JSON by way of msgpack
 /// (app_protocols::msgpackToJson()), so that one JSON writer serves all formats.

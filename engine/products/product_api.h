@@ -1,9 +1,9 @@
 #pragma once
 
-#include "engine/diagnosis/product/product.h"
-#include "engine/diagnosis/product/product_tracker.h"
-#include "engine/diagnosis/product/state_table.h"
-#include "engine/diagnosis/rules/rule.h"
+#include "engine/monitor/diagnosis/product/product.h"
+#include "engine/monitor/diagnosis/product/product_tracker.h"
+#include "engine/monitor/diagnosis/product/state_table.h"
+#include "engine/monitor/diagnosis/rules/rule.h"
 
 /// The interfaces that a product implements. See products.md.
 namespace swimscope::products {

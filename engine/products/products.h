@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/diagnosis/product/product_list.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 
 namespace swimscope::products {
 

@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "engine/app_protocols/protobuf_limits.h"
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
+#include "engine/node/app_protocols/protobuf_limits.h"
 
 namespace swimscope::products {
 

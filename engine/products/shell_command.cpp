@@ -1,6 +1,6 @@
 #include "engine/products/shell_command.h"
 
-#include "engine/base/shell_quote.h"
+#include "engine/common/base/shell_quote.h"
 
 namespace swimscope::products {
 

@@ -1,7 +1,7 @@
 #include "engine/products/uuid.h"
 
-#include "engine/base/bytes.h"
-#include "engine/base/random.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/random.h"
 
 namespace swimscope::products {
 

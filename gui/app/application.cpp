@@ -18,7 +18,7 @@
 #include <system_error>
 #include <vector>
 
-#include "engine/session/host/descriptors.h"
+#include "engine/monitor/session/host/descriptors.h"
 #include "gui/app/controllers/lab_controller.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/app/platform/diagnostics.h"

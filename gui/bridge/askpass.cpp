@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "engine/platform/process.h"
-#include "engine/platform/unix_socket.h"
+#include "engine/common/platform/process.h"
+#include "engine/common/platform/unix_socket.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/platform/descriptor.h"
+#include "engine/common/platform/descriptor.h"
 
 namespace swimscope::gui {
 

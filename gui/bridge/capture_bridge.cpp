@@ -8,8 +8,8 @@
 #include <system_error>
 #include <utility>
 
-#include "engine/capture/file/capture_reader.h"
-#include "engine/session/settings/settings.h"
+#include "engine/monitor/capture/file/capture_reader.h"
+#include "engine/monitor/session/settings/settings.h"
 
 namespace swimscope::gui {
 namespace {

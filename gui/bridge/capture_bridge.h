@@ -5,7 +5,7 @@
 #include <memory>
 #include <thread>
 
-#include "engine/capture/file/capture_step.h"
+#include "engine/monitor/capture/file/capture_step.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

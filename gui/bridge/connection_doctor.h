@@ -8,8 +8,8 @@
 #include <map>
 #include <memory>
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
-#include "engine/session/session.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/session/session.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

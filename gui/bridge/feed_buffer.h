@@ -3,8 +3,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "engine/events/feed.h"
-#include "engine/session/session.h"
+#include "engine/monitor/events/feed.h"
+#include "engine/monitor/session/session.h"
 
 namespace swimscope::gui {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/recording/replayer.h"
-#include "engine/recording/store/store_reader.h"
+#include "engine/monitor/recording/replayer.h"
+#include "engine/monitor/recording/store/store_reader.h"
 #include "gui/bridge/background_task.h"
 #include "gui/models/history/history_model.h"
 

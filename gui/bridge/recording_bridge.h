@@ -3,8 +3,8 @@
 #include <QObject>
 #include <QString>
 
-#include "engine/recording/store/history_folder.h"
-#include "engine/session/session.h"
+#include "engine/monitor/recording/store/history_folder.h"
+#include "engine/monitor/session/session.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/history/history_preferences.h"
 

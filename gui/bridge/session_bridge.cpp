@@ -5,11 +5,11 @@
 #include <utility>
 #include <variant>
 
-#include "engine/capture/packet_queue.h"
-#include "engine/events/prepared_message.h"
-#include "engine/net/shared_clock.h"
-#include "engine/session/host/peer_traffic.h"
-#include "engine/session/settings/settings.h"
+#include "engine/common/net/shared_clock.h"
+#include "engine/monitor/capture/packet_queue.h"
+#include "engine/monitor/events/prepared_message.h"
+#include "engine/monitor/session/host/peer_traffic.h"
+#include "engine/monitor/session/settings/settings.h"
 #include "gui/bridge/background_task.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"

@@ -10,10 +10,10 @@
 #include <thread>
 #include <utility>
 
-#include "engine/base/result.h"
-#include "engine/capture/pcap/frame_log.h"
-#include "engine/session/demo/demo_cluster.h"
-#include "engine/session/session.h"
+#include "engine/common/base/result.h"
+#include "engine/monitor/capture/pcap/frame_log.h"
+#include "engine/monitor/session/demo/demo_cluster.h"
+#include "engine/monitor/session/session.h"
 #include "gui/bridge/capture_bridge.h"
 #include "gui/bridge/feed_buffer.h"
 #include "gui/bridge/history_bridge.h"

@@ -3,8 +3,8 @@
 #include <optional>
 #include <vector>
 
-#include "engine/events/feed_digest.h"
-#include "engine/session/outbox/event_deduplicator.h"
+#include "engine/monitor/events/feed_digest.h"
+#include "engine/monitor/session/outbox/event_deduplicator.h"
 #include "gui/models/connectivity/connectivity_model.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/member_views/member_views_model.h"

@@ -6,8 +6,8 @@
 #include <QProcess>
 #include <QTimer>
 
-#include "engine/recording/store/store_reader.h"
-#include "engine/session/settings/settings.h"
+#include "engine/monitor/recording/store/store_reader.h"
+#include "engine/monitor/session/settings/settings.h"
 #include "gui/bridge/capture_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"

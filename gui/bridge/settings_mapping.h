@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/base/result.h"
-#include "engine/session/session.h"
+#include "engine/common/base/result.h"
+#include "engine/monitor/session/session.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

@@ -9,10 +9,10 @@
 #include <QStackedWidget>
 #include <QUrl>
 
-#include "engine/base/text_file.h"
-#include "engine/lab/lesson/lesson_reader.h"
-#include "engine/lab/lesson/lesson_stage.h"
-#include "engine/lab/limits.h"
+#include "engine/common/base/text_file.h"
+#include "engine/simulator/lab/lesson/lesson_reader.h"
+#include "engine/simulator/lab/lesson/lesson_stage.h"
+#include "engine/simulator/lab/limits.h"
 #include "gui/lab/lab_workspace.h"
 #include "gui/lab/lessons/contents_page.h"
 #include "gui/lab/lessons/lesson_library.h"

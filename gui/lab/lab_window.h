@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "engine/sim/script/script.h"
+#include "engine/simulator/sim/script/script.h"
 
 class QMenu;
 class QStackedWidget;

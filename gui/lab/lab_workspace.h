@@ -3,8 +3,8 @@
 #include <QWidget>
 #include <optional>
 
-#include "engine/lab/lesson/lesson.h"
-#include "engine/lab/run/saved_run.h"
+#include "engine/simulator/lab/lesson/lesson.h"
+#include "engine/simulator/lab/run/saved_run.h"
 #include "gui/lab/simulation/player_driver.h"
 
 class QComboBox;

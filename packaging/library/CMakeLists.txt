@@ -1,4 +1,4 @@
-# The public library: the objects of its layers, the API headers (engine/library/cluster.h,
+# The public library: the objects of its layers, the API headers (engine/node/library/cluster.h,
 # channel.h and node.h), and every header that these include.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
@@ -46,7 +46,8 @@ target_link_libraries(swimscope_node_api INTERFACE swimscope_public_library)
 
 set(headers)
 foreach(layer ${layers})
-  file(GLOB_RECURSE found CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/engine/${layer}/*.h)
+  get_target_property(found swimscope_${layer} SOURCES)
+  list(FILTER found INCLUDE REGEX "[.]h$")
   list(APPEND headers ${found})
 endforeach()
 configure_file(version.h.in ${include}/swimscope/version.h @ONLY)

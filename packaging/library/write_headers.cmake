@@ -1,17 +1,18 @@
 # Generates the installed headers: the API headers and their transitive includes, with include paths
 # rewritten to swimscope/. Unchanged files are not rewritten, to avoid rebuilds.
 cmake_minimum_required(VERSION 4.4)
-set(pending engine/library/cluster.h engine/library/channel.h engine/library/node.h)
+set(pending engine/node/library/cluster.h engine/node/library/channel.h engine/node/library/node.h)
+
+# An installed path names the layer but not its part, and the API headers are at the top.
+set(part "engine/[a-z]+/(library/)?")
 
 set(written swimscope/version.h)
 while(pending)
   list(POP_FRONT pending header)
   file(READ ${SOURCE}/${header} text)
   string(REGEX MATCHALL "#include \"engine/[^\"]+" includes "${text}")
-  string(REPLACE "engine/library/" "engine/" place ${header})
-  string(REPLACE "engine/" "swimscope/" place ${place})
-  string(REPLACE "\"engine/library/" "\"engine/" text "${text}")
-  string(REPLACE "\"engine/" "\"swimscope/" text "${text}")
+  string(REGEX REPLACE ${part} "swimscope/" place ${header})
+  string(REGEX REPLACE "\"${part}" "\"swimscope/" text "${text}")
   set(before "")
   if(EXISTS ${INCLUDE}/${place})
     file(READ ${INCLUDE}/${place} before)
@@ -22,7 +23,7 @@ while(pending)
   list(APPEND written ${place})
   foreach(include ${includes})
     string(REPLACE "#include \"" "" include ${include})
-    string(REPLACE "engine/" "swimscope/" place ${include})
+    string(REGEX REPLACE ${part} "swimscope/" place ${include})
     if(NOT place IN_LIST written)
       list(APPEND pending ${include})
     endif()

@@ -85,7 +85,7 @@ if(missing)
 endif()
 
 add_executable(swimscope-node-static $<TARGET_OBJECTS:swimscope-node> no_shared_libraries.cpp
-  ${PROJECT_SOURCE_DIR}/engine/cli/terminal/line_editor.cpp)
+  ${PROJECT_SOURCE_DIR}/engine/programs/cli/terminal/line_editor.cpp)
 set_target_properties(swimscope-node-static PROPERTIES UNITY_BUILD OFF)
 add_dependencies(swimscope-node-static ${layers})
 add_dependencies(swimscope_cli_programs swimscope-node-static)

@@ -5,12 +5,12 @@
 
 #include <arpa/inet.h>
 
-#include "engine/base/base64_groups.h"
-#include "engine/base/rewording.h"
-#include "engine/platform/network.h"
-#include "engine/wire/aes_gcm.h"
-#include "engine/wire/checksum.h"
-#include "engine/wire/snappy.h"
+#include "engine/common/base/base64_groups.h"
+#include "engine/common/base/rewording.h"
+#include "engine/common/platform/network.h"
+#include "engine/node/wire/aes_gcm.h"
+#include "engine/node/wire/checksum.h"
+#include "engine/node/wire/snappy.h"
 
 namespace {
 

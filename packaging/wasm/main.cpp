@@ -1,4 +1,4 @@
-#include "engine/course/course.h"
+#include "engine/simulator/course/course.h"
 #include "packaging/wasm/exports.h"
 
 namespace swimscope::wasm {

@@ -12,12 +12,13 @@ WORK = ROOT / "build/wasm"
 ZIG_PREFIX = ROOT / "build/zig"
 
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
-NATIVE_SOURCES = ("base/base64_groups.cpp", "base/key_fingerprint.cpp",
-                  "base/output_file.cpp", "base/redactor.cpp", "base/rewording.cpp",
-                  "base/text_file.cpp", "wire/aes_gcm.cpp", "wire/checksum.cpp", "wire/snappy.cpp")
+NATIVE_SOURCES = ("common/base/base64_groups.cpp", "common/base/key_fingerprint.cpp",
+                  "common/base/output_file.cpp", "common/base/redactor.cpp", "common/base/rewording.cpp",
+                  "common/base/text_file.cpp", "node/wire/aes_gcm.cpp", "node/wire/checksum.cpp",
+                  "node/wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
-    "app_protocols": ("member_role.cpp", "tags.cpp", "payload/go_time.cpp", "payload/json_scalars.cpp",
+    "node/app_protocols": ("member_role.cpp", "tags.cpp", "payload/go_time.cpp", "payload/json_scalars.cpp",
                       "payload/msgpack_json.cpp", "payload/notation.cpp", "serf/msgpack.cpp",
                       "serf/serf_address_lookup.cpp", "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
 }
@@ -29,7 +30,7 @@ def write_unity_source(layer):
     patterns = PARTIAL_LAYERS.get(layer, ["**/*.cpp"])
     sources = sorted(path.relative_to(ENGINE).as_posix()
                      for pattern in patterns for path in (ENGINE / layer).glob(pattern))
-    unit = WORK / f"{layer}.cpp"
+    unit = WORK / f"{Path(layer).name}.cpp"
     unit.write_text("".join(f'#include "engine/{source}"\n'
                             for source in sources if source not in NATIVE_SOURCES), "utf-8")
     return unit

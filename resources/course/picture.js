@@ -1,4 +1,4 @@
-// Draws the shapes of engine/lab/picture/shape.h on a canvas.
+// Draws the shapes of engine/simulator/lab/picture/shape.h on a canvas.
 "use strict";
 
 /** Dash patterns in multiples of the line width. */

@@ -1,4 +1,4 @@
-// The views of the page. They pass input to the engine (engine/course/course.h) and show its state.
+// The views of the page. They pass input to the engine (engine/simulator/course/course.h) and show its state.
 // A view has a `root` element and update(elapsed), which takes milliseconds and returns true while
 // the view needs another frame.
 "use strict";

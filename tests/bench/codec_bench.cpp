@@ -5,9 +5,9 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/wire/lzw.h"
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/node/wire/lzw.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 
 /// Codec benchmarks. `items` counts messages and `bytes` counts unencoded bytes.
 namespace {

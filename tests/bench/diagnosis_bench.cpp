@@ -9,12 +9,12 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/serf/msgpack.h"
-#include "engine/app_protocols/serf/serf_message.h"
-#include "engine/app_protocols/tags.h"
-#include "engine/diagnosis/analyzer.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/node/app_protocols/serf/serf_message.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/products.h"
 
 namespace {

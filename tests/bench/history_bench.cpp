@@ -7,7 +7,7 @@
 #include <benchmark/benchmark.h>
 #include <malloc.h>
 
-#include "engine/platform/process.h"
+#include "engine/common/platform/process.h"
 #include "tests/support/recorded_cluster.h"
 
 namespace {

@@ -3,9 +3,9 @@
 #include <benchmark/benchmark.h>
 #include <malloc.h>
 
-#include "engine/base/random.h"
-#include "engine/lab/run/run.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/common/base/random.h"
+#include "engine/simulator/lab/run/run.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
 

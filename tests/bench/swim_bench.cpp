@@ -5,11 +5,11 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/swim/gossip/broadcast_queue.h"
-#include "engine/swim/node.h"
-#include "engine/wire/message_codec.h"
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/node/swim/gossip/broadcast_queue.h"
+#include "engine/node/swim/node.h"
+#include "engine/node/wire/message_codec.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 #include "tests/support/virtual_host.h"
 
 namespace swimscope::swim {

@@ -4,10 +4,10 @@
 #include <iterator>
 #include <utility>
 
-#include "engine/cli/output/feed_printer.h"
-#include "engine/cli/output/packet_output.h"
-#include "engine/cli/output/poll_report.h"
-#include "engine/recording/codec/segment_codec.h"
+#include "engine/monitor/recording/codec/segment_codec.h"
+#include "engine/programs/cli/output/feed_printer.h"
+#include "engine/programs/cli/output/packet_output.h"
+#include "engine/programs/cli/output/poll_report.h"
 #include "tests/support/feed_source.h"
 
 namespace swimscope::fuzz {

@@ -2,9 +2,9 @@
 
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/capture/packet.h"
-#include "engine/events/feed.h"
+#include "engine/common/base/bytes.h"
+#include "engine/monitor/capture/packet.h"
+#include "engine/monitor/events/feed.h"
 
 /// Passes what a decoder has accepted to the CLI's printers and, in a build with the GUI, to the
 /// text of the models. The text is discarded.

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/recording/codec/segment_codec.h"
+#include "engine/monitor/recording/codec/segment_codec.h"
 #include "tests/support/random_values.h"
 #include "tests/support/status_entry.h"
 

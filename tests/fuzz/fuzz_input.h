@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::fuzz {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/wire/security.h"
+#include "engine/node/wire/security.h"
 
 /// Security settings under which each fuzz input is decoded. The key and label match the golden
 /// vectors, so that encrypted seeds reach the inner decoders.

@@ -1,6 +1,6 @@
-#include "engine/base/check.h"
-#include "engine/diagnosis/limits.h"
-#include "engine/session/live/monitor/raft/raft_client.h"
+#include "engine/common/base/check.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/session/live/monitor/raft/raft_client.h"
 #include "tests/fuzz/fuzz_input.h"
 #include "tests/fuzz/fuzz_target.h"
 

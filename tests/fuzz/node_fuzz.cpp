@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "engine/wire/message_codec.h"
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/node/wire/message_codec.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_input.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/fuzz/node_oracle.h"

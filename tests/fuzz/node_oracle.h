@@ -7,9 +7,9 @@
 #include <string>
 #include <variant>
 
-#include "engine/swim/limits.h"
-#include "engine/swim/membership/member_table.h"
-#include "engine/swim/node.h"
+#include "engine/node/swim/limits.h"
+#include "engine/node/swim/membership/member_table.h"
+#include "engine/node/swim/node.h"
 #include "tests/fuzz/fuzz_security.h"
 
 namespace swimscope::fuzz {

@@ -1,4 +1,4 @@
-#include "engine/wire/packet_codec.h"
+#include "engine/node/wire/packet_codec.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"
 

@@ -1,10 +1,10 @@
 #include <algorithm>
 #include <string>
 
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/app_protocols/payload/payload_source.h"
-#include "engine/app_protocols/payload/payload_tree.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/node/app_protocols/payload/payload_tree.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"
 

@@ -7,10 +7,10 @@
 #include <variant>
 #include <vector>
 
-#include "engine/poller/poller.h"
-#include "engine/wire/message_codec.h"
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/monitor/poller/poller.h"
+#include "engine/node/wire/message_codec.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_input.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"

@@ -1,4 +1,4 @@
-#include "engine/recording/codec/text_codec.h"
+#include "engine/monitor/recording/codec/text_codec.h"
 #include "tests/fuzz/front_ends.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/support/segment_replay.h"

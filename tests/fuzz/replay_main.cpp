@@ -12,7 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 #include "tests/fuzz/fuzz_target.h"
 
 /// Usage: fuzz_replay TARGET [CORPUS ...]

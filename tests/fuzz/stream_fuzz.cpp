@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <variant>
 
-#include "engine/wire/stream_codec.h"
+#include "engine/node/wire/stream_codec.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"
 

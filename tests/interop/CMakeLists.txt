@@ -8,8 +8,8 @@ file(GLOB_RECURSE gopeer_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/g
 set(gopeer ${CMAKE_CURRENT_BINARY_DIR}/gopeer)
 set(strictpeer ${CMAKE_CURRENT_BINARY_DIR}/strictpeer)
 set(hello_go ${CMAKE_CURRENT_BINARY_DIR}/hello_go)
-set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/library/examples/hello/hello.go)
-set(external_node_go_source ${PROJECT_SOURCE_DIR}/engine/library/examples/external_node/external_node.go)
+set(hello_go_source ${PROJECT_SOURCE_DIR}/engine/node/library/examples/hello/hello.go)
+set(external_node_go_source ${PROJECT_SOURCE_DIR}/engine/node/library/examples/external_node/external_node.go)
 if(EXISTS /usr/bin/go AND EXISTS /usr/share/gocode/src/github.com/hashicorp/memberlist)
   set(go ${CMAKE_COMMAND} -E env --unset=GOROOT --unset=GOTOOLCHAIN --unset=GOENV
     GO111MODULE=off GOPATH=/usr/share/gocode GOFLAGS= GOCACHE=${CMAKE_CURRENT_BINARY_DIR}/gocache

@@ -15,7 +15,7 @@ class DemoExamplesTest(Case):
         demo = DemoCluster(self.scratch, timing="lan", host=host)
         self.assertEqual(demo.address, "127.0.0.1:17946")
         source = os.path.join(os.path.dirname(__file__),
-                              "../../engine/library/examples/external_node/external_node.py")
+                              "../../engine/node/library/examples/external_node/external_node.py")
         programs = {"python": [sys.executable, source],
                     "go": [built_if_possible("SWIMSCOPE_EXTERNAL_NODE_GO", "the Go example")]}
         nodes = {name: Process(f"{name} node", [*command, name], host)

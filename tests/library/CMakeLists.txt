@@ -21,7 +21,7 @@ foreach(component library development)
 endforeach()
 foreach(example hello key_value custom_loop custom_transport)
   add_step(${example} installed_library example_programs ${CMAKE_COMMAND} ${project}
-    -DFROM=${PROJECT_SOURCE_DIR}/engine/library/examples/${example} -DTO=${examples}/${example}
+    -DFROM=${PROJECT_SOURCE_DIR}/engine/node/library/examples/${example} -DTO=${examples}/${example}
     "-DFLAGS=${CMAKE_CXX_FLAGS} ${strict}" -DPREFIX=${installed} -P ${script})
 endforeach()
 foreach(program exit_member serf_member stress_member)

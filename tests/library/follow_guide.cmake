@@ -19,7 +19,7 @@ endfunction()
 set(clone ${TO}/swimscope)
 file(REMOVE_RECURSE ${TO})
 file(COPY ${SOURCE}/CMakeLists.txt ${SOURCE}/engine ${SOURCE}/packaging DESTINATION ${clone})
-file(COPY ${SOURCE}/engine/library/examples/hello DESTINATION ${TO} PATTERN *.go EXCLUDE)
+file(COPY ${SOURCE}/engine/node/library/examples/hello DESTINATION ${TO} PATTERN *.go EXCLUDE)
 set(project ${TO}/hello)
 
 if(METHOD STREQUAL fetch)

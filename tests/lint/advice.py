@@ -5,7 +5,7 @@ import re
 from source_tree import Violation
 from translations import engine_templates
 
-FOLDERS = ("engine/diagnosis/", "engine/products/")
+FOLDERS = ("engine/monitor/diagnosis/", "engine/products/")
 VERB = (r"(?:Add|Allow|Assign|Check|Compare|Connect|Finish|Install|Join|Move|Rejoin|Remove|"
         r"Restart|Restore|Run|Select|Set|Start|Swap|Try|Upgrade|Use|Wait) ")
 # A leading placeholder before a sentence stands for other advice.

@@ -90,7 +90,7 @@ def names_in_documents(tree):
             if name.startswith("build/"):
                 continue
             there = (any(any(place.glob(form)) for form in (name, f"{name}.h")
-                         for place in (file.parent, tree.root / "engine", tree.root))
+                         for place in (file.parent, tree.root, tree.root / "engine", *tree.root.glob("engine/*/")))
                      if "/" in name else known.issuperset(name.split("::")))
             if not there:
                 yield Violation(path, text.count("\n", 0, match.start()) + 1, f"unknown name: {name}")

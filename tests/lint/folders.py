@@ -1,21 +1,21 @@
 """The order of the folders inside the two largest layers. Their READMEs describe the stages."""
 
-from source_tree import Violation
+from source_tree import LAYER_FOLDERS, Violation
 
 # A file may include its own folder and the folders before it. "" is the top level of the layer.
 FOLDER_ORDER = {
-    "engine/diagnosis/": ["status/", "input/", "ping/", "product/", "state/", "evidence/",
+    "engine/monitor/diagnosis/": ["status/", "input/", "ping/", "product/", "state/", "evidence/",
                           "rules/", "findings/", "summary/", ""],
-    "engine/session/": ["settings/", "host/", "agent/", "demo/", "outbox/", "live/monitor/",
+    "engine/monitor/session/": ["settings/", "host/", "agent/", "demo/", "outbox/", "live/monitor/",
                         "live/join/", "live/", "remote/", ""],
 }
 # Constants and plain values that every folder may include.
-SHARED_HEADERS = {"engine/diagnosis/limits.h", "engine/diagnosis/thresholds.h",
-                  "engine/diagnosis/rule_list.inc", "engine/session/limits.h",
-                  "engine/session/command.h"}
+SHARED_HEADERS = {"engine/monitor/diagnosis/limits.h", "engine/monitor/diagnosis/thresholds.h",
+                  "engine/monitor/diagnosis/rule_list.inc", "engine/monitor/session/limits.h",
+                  "engine/monitor/session/command.h"}
 # These sources read the properties that a Rule declares. Their headers do not need the rules.
-RULE_READERS = {"engine/diagnosis/status/cause_code.cpp", "engine/diagnosis/product/product.cpp",
-                "engine/diagnosis/product/product_list.cpp"}
+RULE_READERS = {"engine/monitor/diagnosis/status/cause_code.cpp", "engine/monitor/diagnosis/product/product.cpp",
+                "engine/monitor/diagnosis/product/product_list.cpp"}
 
 
 def _rank(layer, path):
@@ -30,7 +30,7 @@ def _rank(layer, path):
 def folder_order(tree):
     """Inside diagnosis and session, a folder includes only the folders before it."""
     for source in tree.engine():
-        layer = f"engine/{source.layer}/"
+        layer = LAYER_FOLDERS.get(source.layer)
         if layer not in FOLDER_ORDER:
             continue
         own = 0 if source.path in SHARED_HEADERS else _rank(layer, source.path)

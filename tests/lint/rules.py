@@ -6,7 +6,7 @@ from advice import concise_advice
 from citations import citations, names_in_documents
 from dense_statements import no_dense_statements
 from folders import folder_order
-from source_tree import Violation
+from source_tree import Violation, find_layer
 from terms import chinese_terms
 from translations import cli_wordings, engine_translations, gui_translations, options_in_messages
 
@@ -48,26 +48,26 @@ LAYERS["examples"] = set()
 
 # Models and views may include the engine's value types, but nothing stateful.
 VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocols"}
-VALUE_HEADERS = {"engine/swim/member.h", "engine/swim/event.h", "engine/swim/counters.h",
-               "engine/poller/member_view.h", "engine/poller/event.h",
-               "engine/capture/packet.h", "engine/capture/packet_description.h",
-               "engine/capture/packet_kind.h", "engine/capture/file/capture_step.h",
-               "engine/recording/cluster_nodes.h",
-               "engine/recording/summary.h", "engine/recording/timeline/incident_bands.h",
-               "engine/recording/timeline/lane_layout.h",
-               "engine/recording/timeline/leader_periods.h",
-               "engine/recording/timeline/recorded_incident.h",
-               "engine/recording/timeline/state_periods.h",
-               "engine/recording/timeline/wall_time_scale.h",
-               "engine/recording/recording_settings.h", "engine/session/settings/live_settings.h",
-               "engine/session/settings/setting_table.h", "engine/session/agent/agent_description.h"}
-STATEFUL_HEADERS = {"engine/events/feed_queue.h", "engine/diagnosis/analyzer.h",
-                    "engine/diagnosis/rules/solver.h"}
+VALUE_HEADERS = {"engine/node/swim/member.h", "engine/node/swim/event.h", "engine/node/swim/counters.h",
+               "engine/monitor/poller/member_view.h", "engine/monitor/poller/event.h",
+               "engine/monitor/capture/packet.h", "engine/monitor/capture/packet_description.h",
+               "engine/monitor/capture/packet_kind.h", "engine/monitor/capture/file/capture_step.h",
+               "engine/monitor/recording/cluster_nodes.h",
+               "engine/monitor/recording/summary.h", "engine/monitor/recording/timeline/incident_bands.h",
+               "engine/monitor/recording/timeline/lane_layout.h",
+               "engine/monitor/recording/timeline/leader_periods.h",
+               "engine/monitor/recording/timeline/recorded_incident.h",
+               "engine/monitor/recording/timeline/state_periods.h",
+               "engine/monitor/recording/timeline/wall_time_scale.h",
+               "engine/monitor/recording/recording_settings.h", "engine/monitor/session/settings/live_settings.h",
+               "engine/monitor/session/settings/setting_table.h", "engine/monitor/session/agent/agent_description.h"}
+STATEFUL_HEADERS = {"engine/monitor/events/feed_queue.h", "engine/monitor/diagnosis/analyzer.h",
+                    "engine/monitor/diagnosis/rules/solver.h"}
 
 # The lab shows simulated nodes, which are no session.
-FRONT_ENDS = re.compile(r"gui/(?!lab/)|engine/(cli|service)/")
+FRONT_ENDS = re.compile(r"gui/(?!lab/)|engine/programs/(cli|service)/")
 INTERNAL_EVENT_HEADERS = re.compile(
-    r"engine/events/(event_\w+|feed_builder|journal_(limiter|text|writer))\.h")
+    r"engine/monitor/events/(event_\w+|feed_builder|journal_(limiter|text|writer))\.h")
 # The only types of these layers that a front end may name: commands, and parts of feed values.
 FRONT_END_TYPES = {
     "swim": "CommandId Counters DurationStats Member PayloadLimits State Versions".split(),
@@ -120,14 +120,14 @@ SYSTEM_CALL = re.compile(r"(?<![\w>)])::[a-z_]\w*(?=\s*\()"
                          r"|\b(?:pthread_\w+|sig(?:action|procmask|set_t)|clock_gettime)\b")
 SYSTEM_EXCEPTIONS = (
     # This example shows how to add a node to an existing epoll loop.
-    "engine/library/examples/custom_loop/",
+    "engine/node/library/examples/custom_loop/",
 )
 
 THREADED_LAYERS = {"platform", "logging", "session", "service", "cli", "library", "examples"}
 THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore",
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(
-    r"engine/(base/redactor|base/rewording|events/feed_queue|capture/packet_queue"
+    r"engine/\w+/(base/redactor|base/rewording|events/feed_queue|capture/packet_queue"
     r"|capture/pcap/frame_log|net/loop|net/shared_clock)\.(h|cpp)$")
 # Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
@@ -163,11 +163,11 @@ OWN_FILE_WRITE = re.compile(
     r"|(?<![bB]uffer)(?:\.|->)open\([^;]*\b(?:WriteOnly|ReadWrite|Append|NewOnly)\b"
     r"|(?i:image|pixmap|grab)\w*(?:\(\))?(?:\.|->)save\((?!&)")
 FILE_WRITERS = {
-    "engine/base/output_file.cpp": "platform::writeFile",
+    "engine/common/base/output_file.cpp": "platform::writeFile",
     # Opens only the null device.
-    "engine/cli/terminal/line_editor.cpp": "fopen",
+    "engine/programs/cli/terminal/line_editor.cpp": "fopen",
     # SQLite writes the temporary file.
-    "engine/recording/store/export.cpp": "platform::FileReplacement",
+    "engine/monitor/recording/store/export.cpp": "platform::FileReplacement",
     "gui/models/storage/files.cpp": "setPermissions",
     # Only reads.
     "gui/models/storage/settings_file.cpp": "QSettings",
@@ -191,10 +191,10 @@ UNFINISHED = re.compile(r"\b(" + "|".join(UNFINISHED_MARKS) + r")\b")
 SKIPPED = re.compile(r"\b(" + "|".join(SKIP_CALLS) + r")\b")
 SHARED_HOST = re.compile(r'"127\.0\.0\.\d+:0\b')
 # This test only parses the address and opens no socket.
-SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/session/settings/settings_test\.cpp$")
+SHARED_HOST_EXCEPTIONS = re.compile(r"tests/engine/monitor/session/settings/settings_test\.cpp$")
 REALTIME_SUITES = re.compile(r"set\(realtime_suites([^)]*)\)")
 REALTIME_HEADER = re.compile(r"tests/support/loopback_address\.h|asio/io_context\.hpp"
-                             r"|engine/(net/loop|net/sockets|platform/child_process"
+                             r"|engine/\w+/(net/loop|net/sockets|platform/child_process"
                              r"|session/demo/demo_cluster|cli/terminal/async_stream)\.h")
 TEST_SUITE = re.compile(r"^TEST(?:_F|_P)?\((\w+),", re.MULTILINE)
 # The harness polls external programs, and the soak test paces its faults. Both have a timeout.
@@ -207,10 +207,12 @@ SLEEP = re.compile(
 def layers(tree):
     """An engine source includes only its own layer and the layers below it."""
     for source in tree.engine():
-        allowed = LAYERS.get(source.layer, set()) | {source.layer}
+        if source.layer not in LAYERS:
+            yield Violation(source.path, 1, "add the folder to PARTS and to LAYERS")
+            continue
+        allowed = LAYERS[source.layer] | {source.layer, ""}
         for include in source.includes:
-            target = include.target.split("/")
-            if target[0] == "gui" or (target[0] == "engine" and target[1] not in allowed):
+            if include.target.startswith("gui/") or find_layer(include.target) not in allowed:
                 yield Violation(source.path, include.line,
                                 f"layer {source.layer} may not include {include.target}")
 
@@ -246,7 +248,7 @@ def product_boundary(tree):
 
 
 def front_ends_read_the_feed(tree):
-    """The GUI, the CLI and the service receive only the values of engine/events/feed.h."""
+    """The GUI, the CLI and the service receive only the values of engine/monitor/events/feed.h."""
     for source in [*tree.engine(), *tree.gui()]:
         if not FRONT_ENDS.match(source.path):
             continue
@@ -263,7 +265,7 @@ def front_ends_read_the_feed(tree):
 def no_causes_in_tracker(tree):
     """The finding tracker reads the declared properties of rules, and names no cause."""
     for source in tree.engine():
-        if source.path.startswith("engine/diagnosis/findings/finding_"):
+        if source.path.startswith("engine/monitor/diagnosis/findings/finding_"):
             for line, _ in source.matches(re.compile(r"\bCauseCode::\w"), source.code):
                 yield Violation(source.path, line, "declare a property in Rule")
 
@@ -275,7 +277,7 @@ def collectors_only_add(tree):
                       r"|(?<!const )\b(?:Symptom|auto)& \w+ : (?:m_)?evidence\.symptoms\b")
     for source in tree.engine():
         if (source.layer in ("diagnosis", "products")
-                and source.path != "engine/diagnosis/evidence/reconciliation.cpp"):
+                and source.path != "engine/monitor/diagnosis/evidence/reconciliation.cpp"):
             for line, _ in source.matches(edit, source.code):
                 yield Violation(source.path, line, "change evidence only in reconcileEvidence()")
 
@@ -302,18 +304,18 @@ def libraries(tree):
 
 
 def system_headers_in_platform(tree):
-    """Only engine/platform uses the operating system directly. Other sources include only the
+    """Only engine/common/platform uses the operating system directly. Other sources include only the
     project, the C++ standard library and the libraries in LIBRARIES or GUI_LIBRARIES."""
     for source in tree.engine() + tree.gui():
-        if source.path.startswith(("engine/platform/", *SYSTEM_EXCEPTIONS)):
+        if source.path.startswith(("engine/common/platform/", *SYSTEM_EXCEPTIONS)):
             continue
         for include in source.includes:
             if not include.quoted and not _is_portable_header(include.target):
                 yield Violation(source.path, include.line,
-                                f"<{include.target}> belongs in engine/platform, or in LIBRARIES "
+                                f"<{include.target}> belongs in engine/common/platform, or in LIBRARIES "
                                 "if it is a portable library")
         for line, match in source.matches(SYSTEM_CALL, source.code):
-            yield Violation(source.path, line, f"{match[0]} belongs in engine/platform")
+            yield Violation(source.path, line, f"{match[0]} belongs in engine/common/platform")
 
 
 def qt_free_engine(tree):
@@ -394,7 +396,7 @@ def close_on_exec_sockets(tree):
         if "openSocket(" not in source.code:
             found += source.matches(CONNECTED_BY_ASIO, source.code)
         for line, _ in found:
-            yield Violation(source.path, line, "open it with engine/net/open_socket.h")
+            yield Violation(source.path, line, "open it with engine/common/net/open_socket.h")
 
 
 def one_file_writer(tree):
@@ -477,7 +479,8 @@ def realtime_labels(tree):
     for source in tree.tests():
         if not source.path.startswith("tests/engine/"):
             continue
-        suites = {f"{source.parts[2]}.{match[1]}": line
+        layer = find_layer(source.path.removeprefix("tests/"))
+        suites = {f"{layer}.{match[1]}": line
                   for line, match in source.matches(TEST_SUITE, source.code)}
         existing.update(suites)
         if _uses_real_time(source, tree):
@@ -504,16 +507,16 @@ def _is_portable_header(target):
 
 
 def _gui_may_include(layer, target):
-    parts = target.split("/")
-    if layer == "app" or parts[0] not in ("engine", "gui"):
+    included = find_layer(target)
+    if layer == "app" or not included:
         return True
-    if parts[0] == "gui":
-        return parts[1] in GUI_LAYERS.get(layer, {layer})
-    if layer == "lab" and parts[1] in ("lab", "sim"):
+    if target.startswith("gui/"):
+        return included in GUI_LAYERS.get(layer, {layer})
+    if layer == "lab" and included in ("lab", "sim"):
         return True
     if layer == "bridge":
-        return parts[1] not in ("cli", "options")
-    return target in VALUE_HEADERS or (parts[1] in VALUE_LAYERS and target not in STATEFUL_HEADERS)
+        return included not in ("cli", "options")
+    return target in VALUE_HEADERS or (included in VALUE_LAYERS and target not in STATEFUL_HEADERS)
 
 
 def _single_threaded(tree):

@@ -11,6 +11,18 @@ ROOTS = ("engine", "gui", "tests", "packaging", ".ci")
 # These folders contain test data, not sources.
 SKIPPED_FOLDERS = {"vectors", "corpus", "__pycache__"}
 
+# The folders of engine/ and their layers. A part without layers is a layer itself.
+PARTS = {
+    "common": ("platform", "base", "json", "logging", "io", "net"),
+    "node": ("wire", "swim", "app_protocols", "library"),
+    "monitor": ("poller", "diagnosis", "events", "capture", "recording", "session"),
+    "products": (),
+    "simulator": ("sim", "lab", "course"),
+    "programs": ("cli", "options", "service"),
+}
+LAYER_FOLDERS = {layer: f"engine/{part}/{layer}/" if layers else f"engine/{part}/"
+                 for part, layers in PARTS.items() for layer in layers or [part]}
+
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 TOKEN = re.compile(
     r'//[^\n]*|/\*.*?\*/|R"(?P<mark>[^\s()\\]{0,16})\(.*?\)(?P=mark)"'
@@ -19,6 +31,19 @@ TOKEN = re.compile(
 )
 # A digit separator (1'000) would otherwise be parsed as the start of a character literal.
 DIGIT_SEPARATOR = re.compile(r"(?<=[0-9a-fA-F])'(?=[0-9a-fA-F])")
+
+
+def find_layer(path):
+    """Returns the layer of a path in engine/ or gui/, "unlisted" for a folder of engine/ that PARTS
+    lacks, and otherwise the empty string."""
+    parts = path.split("/")
+    if parts[0] not in ("engine", "gui") or len(parts) < 3:
+        return ""
+    if parts[0] == "gui":
+        return parts[1]
+    if path.startswith("engine/node/library/examples/"):
+        return "examples"
+    return next((layer for layer, folder in LAYER_FOLDERS.items() if path.startswith(folder)), "unlisted")
 
 
 @dataclass(frozen=True)
@@ -61,12 +86,9 @@ class Source:
     def is_cpp(self):
         return Path(self.path).suffix in CPP_ENDINGS
 
-    @property
+    @cached_property
     def layer(self):
-        """The layer of a source in engine/ or gui/, or the empty string."""
-        if self.path.startswith("engine/library/examples/"):
-            return "examples"
-        return self.parts[1] if self.parts[0] in ("engine", "gui") and len(self.parts) > 2 else ""
+        return find_layer(self.path)
 
     @cached_property
     def without_comments(self):

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "engine/base/address.h"
-#include "engine/json/json.h"
-#include "engine/wire/checksum.h"
-#include "engine/wire/cipher.h"
-#include "engine/wire/snappy.h"
+#include "engine/common/base/address.h"
+#include "engine/common/json/json.h"
+#include "engine/node/wire/checksum.h"
+#include "engine/node/wire/cipher.h"
+#include "engine/node/wire/snappy.h"
 #include "packaging/wasm/exports.h"
 
 namespace swimscope::wasm {

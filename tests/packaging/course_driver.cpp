@@ -3,7 +3,7 @@
 #include <iostream>
 #include <string>
 
-#include "engine/course/course.h"
+#include "engine/simulator/course/course.h"
 
 int main() {
     swimscope::course::Course course([](const std::string&, swimscope::lab::Font) { return 0.0; });

@@ -45,9 +45,9 @@ class PagesTest(unittest.TestCase):
 
 class FindingsTest(unittest.TestCase):
     def test_headings_match_the_rule_registry(self):
-        registered = re.findall(r"^SWIMSCOPE_RULE\((\w+)\)", read("engine/diagnosis/rule_list.inc"),
+        registered = re.findall(r"^SWIMSCOPE_RULE\((\w+)\)", read("engine/monitor/diagnosis/rule_list.inc"),
                                 re.MULTILINE)
-        sources = "\n".join(map(read, (ROOT / "engine/diagnosis/rules").rglob("*.cpp")))
+        sources = "\n".join(map(read, (ROOT / "engine/monitor/diagnosis/rules").rglob("*.cpp")))
         codes = dict(re.findall(r'^Rule make(\w+)Rule\(\).*?\.code = "(.*?)"', sources,
                                 re.MULTILINE | re.DOTALL))
         self.assertTrue(registered)
@@ -85,16 +85,16 @@ class JsonTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.page = read("docs/reference/json.md")
-        cls.sources = "\n".join(read(path) for path in (ROOT / "engine/cli").rglob("*.cpp")
+        cls.sources = "\n".join(read(path) for path in (ROOT / "engine/programs/cli").rglob("*.cpp")
                                 if path.parent.name in ("commands", "output", "terminal"))
 
     def test_events_match_the_sources(self):
         # An event name is passed to a function that starts a line, or is a journal kind.
         calls = re.findall(r'\bbeginLine\(([^,]*)', self.sources)
         emitted = set(re.findall(r'"(\w+)"', " ".join(calls)))
-        emitted.update(re.findall(r'\{\w+, "(\w+)",', read("engine/events/journal_entry.cpp")))
+        emitted.update(re.findall(r'\{\w+, "(\w+)",', read("engine/monitor/events/journal_entry.cpp")))
         # Each table of the state report starts with the event name of its rows.
-        reports = [ROOT / "engine/events/state_report.cpp",
+        reports = [ROOT / "engine/monitor/events/state_report.cpp",
                    *(ROOT / "engine/products").rglob("*.cpp")]
         emitted.update(re.findall(r'(?:StateTable table|tables.push_back\()\{\s*"(\w+)"',
                                   "\n".join(map(read, reports))))
@@ -107,7 +107,7 @@ class JsonTest(unittest.TestCase):
         self.assertEqual({key for key in keys if f"`{key}`" not in self.page}, set())
 
     def test_schema_version_matches_the_sources(self):
-        version = re.search(r"kJsonSchemaVersion = (\d+)", read("engine/cli/output/json_line.cpp"))[1]
+        version = re.search(r"kJsonSchemaVersion = (\d+)", read("engine/programs/cli/output/json_line.cpp"))[1]
         self.assertIn(f"schema version is **{version}**", self.page)
 
 

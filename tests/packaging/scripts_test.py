@@ -38,8 +38,11 @@ class ScriptCase(unittest.TestCase):
         self.addCleanup(directory.cleanup)
         self.folder = Path(directory.name).resolve()
         self.clone = self.folder / "my clone"
-        for name in ("packaging", "tests/engine/swim", "tests/engine/wire", "gui/pages"):
+        layers = ("engine/node/swim", "engine/node/wire")
+        for name in ("packaging", "gui/pages", *layers, *(f"tests/{layer}" for layer in layers)):
             (self.clone / name).mkdir(parents=True)
+        for layer in layers:
+            (self.clone / layer / "CMakeLists.txt").touch()
         for name in ("run", "test", "lib.sh", "conda-gcc"):
             shutil.copy(ROOT / "packaging" / name, self.clone / "packaging")
         self.environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", "DISPLAY": ":0",

@@ -3,7 +3,7 @@
 #include <bit>
 #include <utility>
 
-#include "engine/sim/script/fault_text.h"
+#include "engine/simulator/sim/script/fault_text.h"
 #include "tests/studies/checks/invariant_listener.h"
 
 namespace swimscope::sim {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/random.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/common/base/random.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 
 namespace swimscope::sim {
 

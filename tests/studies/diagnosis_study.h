@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/status/cause_code.h"
+#include "engine/monitor/diagnosis/status/cause_code.h"
 #include "tests/studies/incident.h"
 #include "tests/studies/papers/study.h"
 

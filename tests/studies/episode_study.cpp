@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/findings/incident.h"
 #include "tests/studies/scenario.h"
 
 namespace swimscope::sim {

@@ -7,10 +7,10 @@
 #include <span>
 #include <utility>
 
-#include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/member_role.h"
-#include "engine/app_protocols/tags.h"
-#include "engine/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/findings/incident.h"
+#include "engine/node/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/member_role.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/products.h"
 #include "tests/studies/incident_environment.h"
 #include "tests/studies/incident_oracle.h"

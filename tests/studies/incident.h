@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/random.h"
-#include "engine/base/time.h"
-#include "engine/events/connection_state.h"
-#include "engine/recording/entry_sink.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/common/base/random.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/events/connection_state.h"
+#include "engine/monitor/recording/entry_sink.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 
 namespace swimscope::sim {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/sim/script/fault_text.h"
+#include "engine/simulator/sim/script/fault_text.h"
 
 namespace swimscope::sim {
 

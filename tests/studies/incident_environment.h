@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/random.h"
-#include "engine/diagnosis/status/cause_code.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/common/base/random.h"
+#include "engine/monitor/diagnosis/status/cause_code.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/studies/state_tally.h"
 #include "tests/support/simulated_host.h"
 

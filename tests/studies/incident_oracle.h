@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "tests/studies/incident.h"
 #include "tests/studies/incident_environment.h"
 

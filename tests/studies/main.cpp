@@ -8,9 +8,9 @@
 
 #include <CLI/CLI.hpp>
 
-#include "engine/base/text_file.h"
-#include "engine/lab/lesson/lesson_reader.h"
-#include "engine/sim/script/script_player.h"
+#include "engine/common/base/text_file.h"
+#include "engine/simulator/lab/lesson/lesson_reader.h"
+#include "engine/simulator/sim/script/script_player.h"
 #include "tests/studies/chaos_runner.h"
 #include "tests/studies/checks/invariant_listener.h"
 #include "tests/studies/diagnosis_report.h"

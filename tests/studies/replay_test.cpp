@@ -6,11 +6,11 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/base/format.h"
-#include "engine/events/feed_builder.h"
+#include "engine/common/base/format.h"
+#include "engine/monitor/events/feed_builder.h"
+#include "engine/monitor/recording/replayer.h"
+#include "engine/monitor/recording/session_writer.h"
 #include "engine/products/products.h"
-#include "engine/recording/replayer.h"
-#include "engine/recording/session_writer.h"
 #include "tests/studies/incident.h"
 #include "tests/studies/scenario.h"
 #include "tests/support/same_status.h"

@@ -6,8 +6,8 @@
 #include <span>
 #include <utility>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/diagnosis/thresholds.h"
+#include "engine/monitor/diagnosis/thresholds.h"
+#include "engine/node/app_protocols/tags.h"
 #include "tests/support/product_state.h"
 
 namespace swimscope::sim {

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/random.h"
-#include "engine/base/time.h"
-#include "engine/diagnosis/status/cause_code.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/random.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/diagnosis/status/cause_code.h"
 #include "tests/studies/incident.h"
 #include "tests/studies/incident_environment.h"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "engine/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 
 namespace swimscope::sim {
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/time.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/time.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 
 /// Helpers that build Alertmanager's push/pull state for tests (protocol.md 9).

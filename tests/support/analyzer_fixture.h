@@ -11,11 +11,11 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/base/check.h"
-#include "engine/diagnosis/analyzer.h"
-#include "engine/diagnosis/findings/incident.h"
-#include "engine/diagnosis/input/saved_history.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/check.h"
+#include "engine/monitor/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/input/saved_history.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"
 

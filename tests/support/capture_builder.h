@@ -10,9 +10,9 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/base/address.h"
-#include "engine/base/time.h"
-#include "engine/platform/file.h"
+#include "engine/common/base/address.h"
+#include "engine/common/base/time.h"
+#include "engine/common/platform/file.h"
 
 /// Builds pcap files. Binary data is a std::string, so that `+` joins headers. Checksums are 0.
 namespace swimscope::test {

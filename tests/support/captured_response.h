@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/poller/fetch/fetch_response.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/monitor/poller/fetch/fetch_response.h"
+#include "engine/node/wire/stream_codec.h"
 
 namespace swimscope::test {
 

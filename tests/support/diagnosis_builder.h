@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 
 namespace swimscope::test {
 

@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "engine/events/feed_builder.h"
-#include "engine/events/journal_writer.h"
+#include "engine/monitor/events/feed_builder.h"
+#include "engine/monitor/events/journal_writer.h"
 
 namespace swimscope::test {
 

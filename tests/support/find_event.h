@@ -3,7 +3,7 @@
 #include <type_traits>
 #include <variant>
 
-#include "engine/events/event_record.h"
+#include "engine/monitor/events/event_record.h"
 
 namespace swimscope::session {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 #include "tests/support/capture_builder.h"
 
 namespace swimscope::test {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/wire/message.h"
+#include "engine/node/wire/message.h"
 
 /// Equality operators for messages in test expectations. Byte and string views are compared by
 /// content.

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/wire/message.h"
+#include "engine/node/wire/message.h"
 #include "tests/support/vectors.h"
 
 namespace swimscope::test {

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/wire/packet_codec.h"
+#include "engine/node/wire/packet_codec.h"
 
 namespace swimscope::test {
 

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "engine/poller/poller.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/monitor/poller/poller.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 
 /// Test fixtures that run a poller against a simulated cluster of real nodes.
 namespace swimscope::test {

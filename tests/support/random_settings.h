@@ -3,8 +3,8 @@
 #include <iterator>
 #include <string>
 
-#include "engine/base/random.h"
-#include "engine/session/settings/setting_table.h"
+#include "engine/common/base/random.h"
+#include "engine/monitor/session/settings/setting_table.h"
 
 namespace swimscope::test {
 

@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "engine/base/random.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/random.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/recording/entry.h"
 #include "engine/products/products.h"
-#include "engine/recording/entry.h"
 
 /// Fills and prints every field of the engine's value types. The fields are found with structured
 /// bindings, so a test that uses these helpers also covers fields that are added later.

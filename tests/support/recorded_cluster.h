@@ -5,10 +5,10 @@
 #include <memory>
 #include <utility>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/base/time.h"
-#include "engine/recording/replayer.h"
-#include "engine/recording/session_writer.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/recording/replayer.h"
+#include "engine/monitor/recording/session_writer.h"
+#include "engine/node/app_protocols/tags.h"
 #include "tests/support/polled_cluster.h"
 #include "tests/support/simulated_host.h"
 

@@ -3,10 +3,10 @@
 #include <functional>
 #include <string>
 
-#include "engine/diagnosis/analyzer.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/recording/codec/segment_codec.h"
-#include "engine/recording/store/store_reader.h"
+#include "engine/monitor/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/recording/codec/segment_codec.h"
+#include "engine/monitor/recording/store/store_reader.h"
 
 namespace swimscope::test {
 

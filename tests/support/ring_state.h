@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/bytes.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/bytes.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/products/dskit/ring_status.h"
 #include "tests/support/alertmanager_state.h"
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/poller/member_view.h"
+#include "engine/monitor/poller/member_view.h"
 
 /// Helpers that create member views by hand.
 namespace swimscope::test {

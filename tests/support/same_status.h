@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/analyzer.h"
 #include "tests/support/random_values.h"
 
 /// Helpers that compare a status with a recomputed or a recorded one.

@@ -10,11 +10,11 @@
 #include <variant>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/poller/poller.h"
-#include "engine/wire/message_codec.h"
-#include "engine/wire/packet_codec.h"
-#include "engine/wire/stream_codec.h"
+#include "engine/common/base/bytes.h"
+#include "engine/monitor/poller/poller.h"
+#include "engine/node/wire/message_codec.h"
+#include "engine/node/wire/packet_codec.h"
+#include "engine/node/wire/stream_codec.h"
 
 namespace swimscope::test {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/wire/security.h"
+#include "engine/node/wire/security.h"
 
 namespace swimscope::test {
 

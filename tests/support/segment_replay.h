@@ -1,11 +1,11 @@
 #pragma once
 
-#include "engine/diagnosis/analyzer.h"
-#include "engine/diagnosis/endpoint_diagnosis.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
+#include "engine/monitor/recording/codec/segment_codec.h"
 #include "engine/products/products.h"
-#include "engine/recording/codec/segment_codec.h"
 
 namespace swimscope::test {
 

@@ -3,11 +3,11 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/app_protocols/serf/msgpack.h"
-#include "engine/app_protocols/serf/serf_message.h"
+#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/node/app_protocols/serf/serf_message.h"
 
 /// Encoders of Serf messages that Swimscope only receives, and decoders of those that it only
-/// sends. The functions complete the overloads in engine/app_protocols/serf.
+/// sends. The functions complete the overloads in engine/node/app_protocols/serf.
 namespace swimscope::app_protocols {
 
 inline base::Bytes encode(const SerfRelay& message) {

@@ -10,8 +10,8 @@
 
 #include <unistd.h>
 
-#include "engine/session/settings/setting_table.h"
-#include "engine/session/settings/settings.h"
+#include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/settings.h"
 
 namespace swimscope::test {
 

@@ -5,7 +5,7 @@
 
 #include <openssl/evp.h>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::test {
 

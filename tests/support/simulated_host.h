@@ -10,14 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/check.h"
-#include "engine/base/time.h"
-#include "engine/capture/tap.h"
-#include "engine/diagnosis/input/saved_history.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/session/live/live_engine.h"
-#include "engine/sim/cluster/cluster.h"
-#include "engine/sim/network/tcp_simulator.h"
+#include "engine/common/base/check.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/capture/tap.h"
+#include "engine/monitor/diagnosis/input/saved_history.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/session/live/live_engine.h"
+#include "engine/simulator/sim/cluster/cluster.h"
+#include "engine/simulator/sim/network/tcp_simulator.h"
 
 namespace swimscope::session {
 

@@ -3,8 +3,8 @@
 #include <memory>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/recording/entry.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/recording/entry.h"
 
 namespace swimscope::test {
 

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::test {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/base/address.h"
-#include "engine/poller/event.h"
-#include "engine/poller/member_view.h"
+#include "engine/common/base/address.h"
+#include "engine/monitor/poller/event.h"
+#include "engine/monitor/poller/member_view.h"
+#include "engine/node/app_protocols/tags.h"
 
 namespace swimscope::test {
 

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "engine/swim/node.h"
+#include "engine/node/swim/node.h"
 
 namespace swimscope::test {
 

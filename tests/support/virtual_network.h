@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/io/memory_network.h"
-#include "engine/swim/node.h"
+#include "engine/common/io/memory_network.h"
+#include "engine/node/swim/node.h"
 #include "tests/support/virtual_host.h"
 
 namespace swimscope::test {

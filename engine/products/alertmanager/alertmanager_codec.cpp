@@ -6,7 +6,7 @@
 #include <sstream>
 #include <utility>
 
-#include "engine/poller/limits.h"
+#include "engine/monitor/poller/limits.h"
 #include "engine/products/alertmanager/alertmanager_records.h"
 #include "engine/products/protobuf_parse.h"
 

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/result.h"
-#include "engine/base/time.h"
-#include "engine/diagnosis/product/state_builder.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/result.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/diagnosis/product/state_builder.h"
 
 /// Decodes the gossip messages of Alertmanager (protocol.md 9) and of Grafana, which
 /// runs one Alertmanager per organization.

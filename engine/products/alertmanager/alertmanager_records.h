@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "alertmanager/alertmanager.pb.h"
-#include "engine/base/result.h"
-#include "engine/base/time.h"
+#include "engine/common/base/result.h"
+#include "engine/common/base/time.h"
 #include "engine/products/protobuf_parse.h"
 
 /// Access to the protobuf records in the data of an AlertmanagerPart.

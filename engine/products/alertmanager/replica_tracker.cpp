@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "engine/base/format.h"
-#include "engine/base/text_list.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/format.h"
+#include "engine/common/base/text_list.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/future_timestamp.h"
 

@@ -3,8 +3,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/limits.h"
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
+#include "engine/node/app_protocols/limits.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/alertmanager_records.h"
 

@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "engine/base/bytes.h"
-#include "engine/json/json.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/json/json.h"
 
 namespace swimscope::products {
 

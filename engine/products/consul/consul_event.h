@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "engine/app_protocols/event.h"
+#include "engine/node/app_protocols/event.h"
 
 /// Consul's envelope for user events (protocol.md 8.2; Consul, agent/user_event.go).
 namespace swimscope::products {

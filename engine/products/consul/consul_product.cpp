@@ -1,5 +1,5 @@
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/consul/consul_event.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/serf/serf_state.h"

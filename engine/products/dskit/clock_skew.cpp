@@ -1,6 +1,6 @@
 #include <set>
 
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
 #include "engine/products/dskit/ring_rules.h"
 #include "engine/products/future_timestamp.h"
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "dskit/dskit.pb.h"
+#include "engine/node/wire/snappy.h"
 #include "engine/products/protobuf_parse.h"
-#include "engine/wire/snappy.h"
 
 namespace swimscope::products {
 

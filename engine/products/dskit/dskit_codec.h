@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/diagnosis/product/state_builder.h"
+#include "engine/common/base/bytes.h"
+#include "engine/monitor/diagnosis/product/state_builder.h"
 
 /// Decodes the key-value store that dskit (Loki, Mimir, Tempo, Cortex) gossips over
 /// memberlist, including its hash rings.

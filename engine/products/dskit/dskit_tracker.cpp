@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/summary/headline.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/summary/headline.h"
 #include "engine/products/dskit/ring_rules.h"
 #include "engine/products/future_timestamp.h"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/diagnosis/rules/application/outage.h"
+#include "engine/monitor/diagnosis/rules/application/outage.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "dskit/dskit.pb.h"
-#include "engine/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/limits.h"
 #include "engine/products/dskit/ring_thresholds.h"
 #include "engine/products/protobuf_parse.h"
 

@@ -1,7 +1,7 @@
 #include <map>
 #include <set>
 
-#include "engine/diagnosis/state/addresses.h"
+#include "engine/monitor/diagnosis/state/addresses.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <set>
 
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
 #include "engine/products/dskit/dskit_tracker.h"
 
 namespace swimscope::products {

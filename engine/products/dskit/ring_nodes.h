@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/diagnosis/state/random_names.h"
-#include "engine/diagnosis/state/reachability_tracker.h"
-#include "engine/diagnosis/status/view_matrix.h"
+#include "engine/monitor/diagnosis/state/random_names.h"
+#include "engine/monitor/diagnosis/state/reachability_tracker.h"
+#include "engine/monitor/diagnosis/status/view_matrix.h"
 #include "engine/products/product_api.h"
 
 namespace swimscope::products {

@@ -2,7 +2,7 @@
 
 #include <chrono>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 
 namespace swimscope::products {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "engine/base/text_list.h"
-#include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/thresholds.h"
+#include "engine/common/base/text_list.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/thresholds.h"
 
 namespace swimscope::products {
 

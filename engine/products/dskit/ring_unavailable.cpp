@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "engine/diagnosis/rules/application/outage.h"
+#include "engine/monitor/diagnosis/rules/application/outage.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {

@@ -2,8 +2,8 @@
 #include <map>
 #include <set>
 
-#include "engine/base/format.h"
-#include "engine/base/text_list.h"
+#include "engine/common/base/format.h"
+#include "engine/common/base/text_list.h"
 #include "engine/products/dskit/ring_rules.h"
 
 namespace swimscope::products {

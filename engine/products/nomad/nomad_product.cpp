@@ -1,4 +1,4 @@
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/shell_command.h"
 

@@ -1,4 +1,4 @@
-#include "engine/diagnosis/input/raft_timing.h"
+#include "engine/monitor/diagnosis/input/raft_timing.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 

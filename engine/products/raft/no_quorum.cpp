@@ -1,4 +1,4 @@
-#include "engine/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/limits.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 

@@ -2,8 +2,8 @@
 #include <set>
 #include <tuple>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/raft/site.h"
 
 namespace swimscope::products {

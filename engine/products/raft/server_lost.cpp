@@ -1,7 +1,7 @@
-#include "engine/diagnosis/rules/application/graceful_restart.h"
-#include "engine/diagnosis/rules/application/outage.h"
-#include "engine/diagnosis/rules/registry.h"
-#include "engine/diagnosis/status/unreachable_node.h"
+#include "engine/monitor/diagnosis/rules/application/graceful_restart.h"
+#include "engine/monitor/diagnosis/rules/application/outage.h"
+#include "engine/monitor/diagnosis/rules/registry.h"
+#include "engine/monitor/diagnosis/status/unreachable_node.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/raft/site_tracker.h"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "engine/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/limits.h"
 #include "engine/products/raft/raft_product.h"
 #include "engine/products/serf/serf_state.h"
 

@@ -2,9 +2,9 @@
 
 #include <set>
 
-#include "engine/diagnosis/input/raft_timing.h"
-#include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/input/raft_timing.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::products {
 

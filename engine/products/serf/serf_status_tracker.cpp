@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/limits.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/thresholds.h"
+#include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/thresholds.h"
+#include "engine/node/wire/limits.h"
 #include "engine/products/serf/serf_rules.h"
 #include "engine/products/serf/serf_state.h"
-#include "engine/wire/limits.h"
 
 namespace swimscope::products {
 

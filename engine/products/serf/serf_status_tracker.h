@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/serf/serf_message.h"
-#include "engine/app_protocols/serf/serf_status.h"
+#include "engine/node/app_protocols/serf/serf_message.h"
+#include "engine/node/app_protocols/serf/serf_status.h"
 #include "engine/products/product_api.h"
 
 namespace swimscope::products {

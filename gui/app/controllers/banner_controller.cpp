@@ -3,7 +3,7 @@
 #include <QAction>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/page_navigator.h"
 #include "gui/app/window/window_widgets.h"

@@ -4,8 +4,8 @@
 #include <memory>
 #include <optional>
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
-#include "engine/recording/history_lookup.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/recording/history_lookup.h"
 #include "gui/widgets/banner.h"
 
 class QAction;

@@ -10,8 +10,8 @@
 #include <QToolButton>
 #include <utility>
 
-#include "engine/session/settings/setting_table.h"
-#include "engine/session/settings/settings.h"
+#include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/settings.h"
 #include "gui/app/window/main_tool_bar.h"
 #include "gui/app/window/window_widgets.h"
 #include "gui/bridge/session_bridge.h"

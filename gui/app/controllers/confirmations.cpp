@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
-#include "engine/diagnosis/status/udp_testing.h"
-#include "engine/events/connection_state.h"
+#include "engine/monitor/diagnosis/status/udp_testing.h"
+#include "engine/monitor/events/connection_state.h"
 #include "engine/products/products.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"

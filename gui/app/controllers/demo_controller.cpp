@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/session/demo/demo_identity.h"
+#include "engine/monitor/session/demo/demo_identity.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/controllers/page_navigator.h"

@@ -5,7 +5,7 @@
 #include <functional>
 #include <optional>
 
-#include "engine/session/demo/demo_cluster.h"
+#include "engine/monitor/session/demo/demo_cluster.h"
 #include "gui/models/common/node_name.h"
 
 class QAction;

@@ -3,7 +3,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "engine/session/demo/demo_cluster.h"
+#include "engine/monitor/session/demo/demo_cluster.h"
 
 class QAction;
 

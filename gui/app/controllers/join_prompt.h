@@ -5,7 +5,7 @@
 #include <functional>
 #include <optional>
 
-#include "engine/session/command.h"
+#include "engine/monitor/session/command.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/connect/join_dialog.h"
 

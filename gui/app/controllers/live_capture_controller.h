@@ -3,9 +3,9 @@
 #include <QObject>
 #include <vector>
 
-#include "engine/events/capture_state.h"
-#include "engine/events/feed.h"
-#include "engine/platform/local_networks.h"
+#include "engine/common/platform/local_networks.h"
+#include "engine/monitor/events/capture_state.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/widgets/banner.h"
 
 class QAction;

@@ -2,7 +2,7 @@
 
 #include <QAction>
 
-#include "engine/app_protocols/member_role.h"
+#include "engine/node/app_protocols/member_role.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/widgets/widget_kit.h"

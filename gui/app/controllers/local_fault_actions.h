@@ -2,7 +2,7 @@
 
 #include <QObject>
 
-#include "engine/session/command.h"
+#include "engine/monitor/session/command.h"
 
 class QAction;
 

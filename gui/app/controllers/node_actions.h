@@ -4,8 +4,8 @@
 #include <QPointer>
 #include <optional>
 
-#include "engine/events/feed.h"
-#include "engine/swim/event.h"
+#include "engine/monitor/events/feed.h"
+#include "engine/node/swim/event.h"
 #include "gui/models/common/node_name.h"
 
 class QAction;

@@ -3,7 +3,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 
 class QAction;
 

@@ -10,8 +10,8 @@
 #include <QStatusBar>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/recording/report/report.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/recording/report/report.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/task_dialog.h"

@@ -5,8 +5,8 @@
 #include <functional>
 #include <vector>
 
-#include "engine/recording/store/history_folder.h"
-#include "engine/recording/store/store_reader.h"
+#include "engine/monitor/recording/store/history_folder.h"
+#include "engine/monitor/recording/store/store_reader.h"
 #include "gui/models/connection/connection_settings.h"
 
 class QLabel;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/capture/pcap/frame_log.h"
+#include "engine/monitor/capture/pcap/frame_log.h"
 
 class QWidget;
 

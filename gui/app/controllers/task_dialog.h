@@ -5,7 +5,7 @@
 #include <functional>
 #include <memory>
 
-#include "engine/recording/store/store_reader.h"
+#include "engine/monitor/recording/store/store_reader.h"
 
 namespace swimscope::gui {
 

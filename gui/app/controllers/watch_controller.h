@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/session/command.h"
+#include "engine/monitor/session/command.h"
 
 namespace swimscope::gui {
 

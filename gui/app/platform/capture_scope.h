@@ -3,8 +3,8 @@
 #include <QString>
 #include <span>
 
-#include "engine/base/address.h"
-#include "engine/platform/local_networks.h"
+#include "engine/common/base/address.h"
+#include "engine/common/platform/local_networks.h"
 
 namespace swimscope::gui {
 

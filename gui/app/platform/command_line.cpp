@@ -4,11 +4,11 @@
 #include <QFile>
 #include <utility>
 
-#include "engine/base/seed.h"
-#include "engine/lab/limits.h"
-#include "engine/options/shared_options.h"
+#include "engine/common/base/seed.h"
+#include "engine/monitor/session/settings/settings.h"
 #include "engine/products/products.h"
-#include "engine/session/settings/settings.h"
+#include "engine/programs/options/shared_options.h"
+#include "engine/simulator/lab/limits.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {

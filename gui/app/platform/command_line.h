@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/options/given_settings.h"
+#include "engine/programs/options/given_settings.h"
 #include "gui/models/connection/profile_store.h"
 
 namespace swimscope::gui {

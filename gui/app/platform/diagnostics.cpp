@@ -3,10 +3,10 @@
 #include <QGuiApplication>
 #include <QSysInfo>
 
-#include "engine/base/redactor.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/logging/log.h"
-#include "engine/session/session_log.h"
+#include "engine/common/base/redactor.h"
+#include "engine/common/logging/log.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/session/session_log.h"
 
 namespace swimscope::gui {
 

@@ -6,7 +6,7 @@
 #include <csignal>
 #include <system_error>
 
-#include "engine/platform/process.h"
+#include "engine/common/platform/process.h"
 
 namespace swimscope::gui {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <QObject>
 
-#include "engine/platform/descriptor.h"
+#include "engine/common/platform/descriptor.h"
 
 namespace swimscope::gui {
 

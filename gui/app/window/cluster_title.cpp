@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "engine/app_protocols/member_role.h"
+#include "engine/node/app_protocols/member_role.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/main_tool_bar.h"

@@ -7,7 +7,7 @@
 #include <QMenu>
 #include <QTimer>
 
-#include "engine/platform/listeners.h"
+#include "engine/common/platform/listeners.h"
 #include "gui/app/controllers/banner_controller.h"
 #include "gui/app/controllers/capture_controller.h"
 #include "gui/app/controllers/confirmations.h"

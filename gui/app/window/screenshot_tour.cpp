@@ -8,7 +8,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
 #include "gui/app/window/main_window.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/lab/lab_window.h"

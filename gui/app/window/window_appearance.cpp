@@ -5,7 +5,7 @@
 #include <QScreen>
 #include <algorithm>
 
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
 #include "gui/app/platform/translator.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/models/storage/files.h"

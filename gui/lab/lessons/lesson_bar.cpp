@@ -7,7 +7,7 @@
 #include <QShortcut>
 #include <utility>
 
-#include "engine/lab/play/free_lab.h"
+#include "engine/simulator/lab/play/free_lab.h"
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/experiment_dialog.h"

@@ -4,7 +4,7 @@
 #include <QList>
 #include <vector>
 
-#include "engine/lab/play/player.h"
+#include "engine/simulator/lab/play/player.h"
 
 class QBoxLayout;
 class QLabel;

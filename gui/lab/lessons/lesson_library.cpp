@@ -6,8 +6,8 @@
 #include <QStandardPaths>
 #include <utility>
 
-#include "engine/lab/lesson/lesson_reader.h"
-#include "engine/lab/limits.h"
+#include "engine/simulator/lab/lesson/lesson_reader.h"
+#include "engine/simulator/lab/limits.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/models/storage/settings_file.h"
 

@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <vector>
 
-#include "engine/lab/lesson/lesson.h"
+#include "engine/simulator/lab/lesson/lesson.h"
 
 namespace swimscope::gui {
 

@@ -2,7 +2,7 @@
 
 #include <QLocale>
 
-#include "engine/lab/play/action_text.h"
+#include "engine/simulator/lab/play/action_text.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "engine/lab/lesson/lesson.h"
-#include "engine/lab/picture/picture_labels.h"
+#include "engine/simulator/lab/lesson/lesson.h"
+#include "engine/simulator/lab/picture/picture_labels.h"
 
 namespace swimscope::gui {
 

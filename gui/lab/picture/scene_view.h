@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "engine/lab/play/player.h"
+#include "engine/simulator/lab/play/player.h"
 #include "gui/lab/picture/shape_painter.h"
 
 namespace swimscope::gui {

@@ -4,7 +4,7 @@
 #include <QLineF>
 #include <QRectF>
 
-#include "engine/lab/picture/picture.h"
+#include "engine/simulator/lab/picture/picture.h"
 
 class QPainter;
 

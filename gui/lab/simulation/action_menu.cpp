@@ -1,6 +1,6 @@
 #include "gui/lab/simulation/action_menu.h"
 
-#include "engine/lab/play/action_list.h"
+#include "engine/simulator/lab/play/action_list.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/player_driver.h"
 #include "gui/models/common/engine_text.h"

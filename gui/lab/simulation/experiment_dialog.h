@@ -3,7 +3,7 @@
 #include <QDialog>
 #include <QTimer>
 
-#include "engine/lab/experiment/experiment.h"
+#include "engine/simulator/lab/experiment/experiment.h"
 
 class QLabel;
 class QPushButton;

@@ -2,7 +2,7 @@
 
 #include <QPainter>
 
-#include "engine/lab/experiment/experiment_plot.h"
+#include "engine/simulator/lab/experiment/experiment_plot.h"
 #include "gui/lab/picture/shape_painter.h"
 #include "gui/models/common/engine_text.h"
 

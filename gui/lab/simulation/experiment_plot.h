@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "engine/lab/experiment/experiment.h"
+#include "engine/simulator/lab/experiment/experiment.h"
 
 namespace swimscope::gui {
 

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "engine/lab/play/free_lab.h"
+#include "engine/simulator/lab/play/free_lab.h"
 #include "gui/lab/picture/caption_label.h"
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/action_menu.h"

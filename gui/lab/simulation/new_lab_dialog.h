@@ -4,7 +4,7 @@
 #include <map>
 #include <string_view>
 
-#include "engine/lab/play/free_lab.h"
+#include "engine/simulator/lab/play/free_lab.h"
 
 class QComboBox;
 class QFormLayout;

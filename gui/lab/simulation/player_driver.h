@@ -4,7 +4,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "engine/lab/play/player.h"
+#include "engine/simulator/lab/play/player.h"
 
 namespace swimscope::gui {
 

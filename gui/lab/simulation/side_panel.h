@@ -3,7 +3,7 @@
 #include <QFrame>
 #include <QStringList>
 
-#include "engine/lab/scene/scene.h"
+#include "engine/simulator/lab/scene/scene.h"
 
 class QLabel;
 class QListWidget;

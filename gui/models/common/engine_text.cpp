@@ -5,7 +5,7 @@
 #include <climits>
 #include <cstdint>
 
-#include "engine/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
 #include "gui/models/common/text_format.h"
 
 namespace swimscope::gui {

@@ -4,8 +4,8 @@
 #include <QStringList>
 #include <vector>
 
-#include "engine/base/localized_text.h"
-#include "engine/diagnosis/status/pool_summary.h"
+#include "engine/common/base/localized_text.h"
+#include "engine/monitor/diagnosis/status/pool_summary.h"
 
 namespace swimscope::gui {
 

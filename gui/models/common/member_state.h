@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/diagnosis/status/verdict.h"
-#include "engine/poller/member_view.h"
-#include "engine/swim/member.h"
+#include "engine/monitor/diagnosis/status/verdict.h"
+#include "engine/monitor/poller/member_view.h"
+#include "engine/node/swim/member.h"
 
 namespace swimscope::gui {
 

@@ -1,7 +1,7 @@
 #include "gui/models/common/node_label.h"
 
-#include "engine/diagnosis/findings/node_label.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/findings/node_label.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::gui {
 

@@ -2,8 +2,8 @@
 
 #include <QString>
 
-#include "engine/base/address.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
+#include "engine/common/base/address.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/shared_domain.h"
 

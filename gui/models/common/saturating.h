@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 
 namespace swimscope::gui {
 

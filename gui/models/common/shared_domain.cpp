@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::gui {
 namespace {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/phrase.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
+#include "engine/common/base/phrase.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

@@ -9,18 +9,18 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/app_protocols/event.h"
-#include "engine/base/bytes.h"
-#include "engine/base/format.h"
-#include "engine/base/localized_text.h"
-#include "engine/swim/member.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/format.h"
+#include "engine/common/base/localized_text.h"
+#include "engine/node/app_protocols/event.h"
+#include "engine/node/swim/member.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
 
-/// Formats values for display. Times, durations and sizes come from engine/base/format.h. Their
-/// units are translated, and numbers and the names of months follow the user's locale.
+/// Formats values for display. Times, durations and sizes come from engine/common/base/format.h.
+/// Their units are translated, and numbers and the names of months follow the user's locale.
 class TextFormat {
     Q_DECLARE_TR_FUNCTIONS(TextFormat)
 

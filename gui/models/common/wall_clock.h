@@ -3,7 +3,7 @@
 #include <QDateTime>
 #include <chrono>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/common/saturating.h"
 
 namespace swimscope::gui {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/events/capabilities.h"
-#include "engine/session/settings/live_settings.h"
+#include "engine/monitor/events/capabilities.h"
+#include "engine/monitor/session/settings/live_settings.h"
 
 namespace swimscope::capture {
 class PacketQueue;

@@ -9,7 +9,7 @@
 #include <memory>
 #include <vector>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::gui {
 

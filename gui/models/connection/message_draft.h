@@ -4,7 +4,7 @@
 #include <QHash>
 #include <optional>
 
-#include "engine/events/prepared_message.h"
+#include "engine/monitor/events/prepared_message.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/outgoing_message.h"
 

@@ -5,11 +5,11 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/app_protocols/app_protocol.h"
-#include "engine/app_protocols/json_marker.h"
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/app_protocols/payload/payload_source.h"
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/json_marker.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/node/app_protocols/tags.h"
 
 namespace swimscope::gui {
 

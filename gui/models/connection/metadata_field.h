@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::gui {
 

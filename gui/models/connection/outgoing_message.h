@@ -2,8 +2,8 @@
 
 #include <QByteArray>
 
-#include "engine/app_protocols/event.h"
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
+#include "engine/node/app_protocols/event.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

@@ -10,9 +10,9 @@
 #include <QUuid>
 #include <algorithm>
 
-#include "engine/base/redactor.h"
-#include "engine/json/json.h"
-#include "engine/session/settings/setting_table.h"
+#include "engine/common/base/redactor.h"
+#include "engine/common/json/json.h"
+#include "engine/monitor/session/settings/setting_table.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"

@@ -4,7 +4,7 @@
 #include <QObject>
 #include <QString>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

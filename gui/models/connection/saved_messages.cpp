@@ -11,10 +11,10 @@
 #include <optional>
 #include <utility>
 
-#include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/app_protocols/payload/payload_tree.h"
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
+#include "engine/node/app_protocols/message_kind.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/payload/payload_tree.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"
 #include "gui/models/storage/settings_file.h"

@@ -5,7 +5,7 @@
 #include <QStringList>
 #include <vector>
 
-#include "engine/recording/cluster_nodes.h"
+#include "engine/monitor/recording/cluster_nodes.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/connection/recipient_entry.h"
 

@@ -5,8 +5,8 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/base/natural_order.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/natural_order.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 

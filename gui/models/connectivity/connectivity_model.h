@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"

@@ -6,8 +6,8 @@
 #include <QRegularExpression>
 #include <algorithm>
 
-#include "engine/base/redactor.h"
-#include "engine/json/json.h"
+#include "engine/common/base/redactor.h"
+#include "engine/common/json/json.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/storage/files.h"

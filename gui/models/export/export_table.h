@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/bytes.h"
-#include "engine/base/time.h"
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/time.h"
 
 class QIODevice;
 

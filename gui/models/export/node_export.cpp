@@ -1,6 +1,6 @@
 #include "gui/models/export/node_export.h"
 
-#include "engine/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/app_protocol.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"

@@ -3,7 +3,7 @@
 #include <QMap>
 #include <functional>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/filter/filter.h"
 #include "gui/models/nodes/node_record.h"
 

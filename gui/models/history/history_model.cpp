@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::gui {
 

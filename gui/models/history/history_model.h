@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/recording/summary.h"
+#include "engine/monitor/recording/summary.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

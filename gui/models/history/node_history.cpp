@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 
 namespace swimscope::gui {
 namespace {

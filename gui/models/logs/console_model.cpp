@@ -4,9 +4,9 @@
 #include <ranges>
 #include <utility>
 
-#include "engine/diagnosis/findings/node_label.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/events/feed_digest.h"
+#include "engine/monitor/diagnosis/findings/node_label.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/events/feed_digest.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"

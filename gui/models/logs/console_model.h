@@ -6,8 +6,8 @@
 #include <set>
 #include <vector>
 
-#include "engine/events/feed.h"
-#include "engine/recording/summary.h"
+#include "engine/monitor/events/feed.h"
+#include "engine/monitor/recording/summary.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/connection/outgoing_message.h"

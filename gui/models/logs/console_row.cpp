@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/events/traffic_summary.h"
+#include "engine/monitor/events/traffic_summary.h"
+#include "engine/node/app_protocols/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"

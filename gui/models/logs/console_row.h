@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
-#include "engine/events/journal_entry.h"
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/journal_entry.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"

@@ -2,7 +2,7 @@
 
 #include <QAbstractListModel>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 
 namespace swimscope::gui {
 

@@ -5,9 +5,9 @@
 #include <numeric>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/status/member_status.h"
-#include "engine/events/payload_decoder.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/member_status.h"
+#include "engine/monitor/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_row.h"

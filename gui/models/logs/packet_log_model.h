@@ -3,10 +3,10 @@
 #include <QAbstractTableModel>
 #include <optional>
 
-#include "engine/capture/packet_description.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
-#include "engine/events/capabilities.h"
-#include "engine/events/message_record.h"
+#include "engine/monitor/capture/packet_description.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
+#include "engine/monitor/events/capabilities.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"

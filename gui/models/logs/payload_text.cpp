@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/app_protocols/payload/payload_source.h"
-#include "engine/events/payload_decoder.h"
-#include "engine/json/json.h"
+#include "engine/common/json/json.h"
+#include "engine/monitor/events/payload_decoder.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/payload/payload_source.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

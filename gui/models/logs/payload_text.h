@@ -4,7 +4,7 @@
 #include <QString>
 #include <optional>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::gui {
 

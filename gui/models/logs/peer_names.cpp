@@ -1,6 +1,6 @@
 #include "gui/models/logs/peer_names.h"
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::gui {
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string_view>
 
-#include "engine/base/address.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
+#include "engine/common/base/address.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/time.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
-#include "engine/diagnosis/status/finding.h"
-#include "engine/events/message_record.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
+#include "engine/monitor/diagnosis/status/finding.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/app_protocols/message_kind.h"
-#include "engine/app_protocols/serf/serf_message.h"
+#include "engine/node/app_protocols/message_kind.h"
+#include "engine/node/app_protocols/serf/serf_message.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/map/map_snapshot.h"

@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/phrase.h"
-#include "engine/base/time.h"
-#include "engine/capture/packet_kind.h"
+#include "engine/common/base/phrase.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/capture/packet_kind.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

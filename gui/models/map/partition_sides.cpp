@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::gui {
 

@@ -2,8 +2,8 @@
 
 #include <QHash>
 
-#include "engine/diagnosis/status/cluster_status_ref.h"
-#include "engine/diagnosis/status/finding.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
+#include "engine/monitor/diagnosis/status/finding.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/diagnosis/summary/headline.h"
-#include "engine/events/feed.h"
+#include "engine/monitor/diagnosis/summary/headline.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/common/matrix_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/task_executor.h"

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "engine/diagnosis/status/cluster_status_ref.h"
-#include "engine/diagnosis/summary/headline.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
+#include "engine/monitor/diagnosis/summary/headline.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/member_views/member_views_model.h"
 
 namespace swimscope::gui {

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstdlib>
 
-#include "engine/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"

@@ -3,7 +3,7 @@
 #include <QVariant>
 #include <span>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_table_model.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "engine/base/natural_order.h"
+#include "engine/common/base/natural_order.h"
 #include "gui/models/nodes/node_columns.h"
 #include "gui/models/nodes/node_text.h"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/app_protocols/display_tags.h"
-#include "engine/diagnosis/ping/ping_statistics.h"
+#include "engine/monitor/diagnosis/ping/ping_statistics.h"
+#include "engine/node/app_protocols/display_tags.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 

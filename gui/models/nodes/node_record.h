@@ -4,11 +4,11 @@
 #include <optional>
 #include <vector>
 
-#include "engine/app_protocols/event.h"
-#include "engine/diagnosis/status/finding.h"
-#include "engine/diagnosis/status/member_status.h"
-#include "engine/diagnosis/status/pool_summary.h"
-#include "engine/swim/member.h"
+#include "engine/monitor/diagnosis/status/finding.h"
+#include "engine/monitor/diagnosis/status/member_status.h"
+#include "engine/monitor/diagnosis/status/pool_summary.h"
+#include "engine/node/app_protocols/event.h"
+#include "engine/node/swim/member.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "engine/diagnosis/findings/node_label.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/findings/node_label.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_order.h"

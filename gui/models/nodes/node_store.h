@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/common/wall_clock.h"

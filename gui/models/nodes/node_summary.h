@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_store.h"
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/filter/node_filter.h"

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "engine/diagnosis/status/unreachable_node.h"
+#include "engine/monitor/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 

@@ -3,7 +3,7 @@
 #include <QString>
 #include <optional>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/nodes/node_record.h"

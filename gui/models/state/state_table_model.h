@@ -3,7 +3,7 @@
 #include <QAbstractTableModel>
 #include <map>
 
-#include "engine/events/state_report.h"
+#include "engine/monitor/events/state_report.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "engine/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/findings/incident.h"
 
 namespace swimscope::gui {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "engine/diagnosis/findings/incident.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/common/text_format.h"

@@ -4,9 +4,9 @@
 #include <QString>
 #include <optional>
 
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
-#include "engine/diagnosis/status/health.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
+#include "engine/monitor/diagnosis/status/health.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/common/wall_clock.h"
 

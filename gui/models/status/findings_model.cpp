@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
-#include "engine/diagnosis/status/formatting.h"
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"

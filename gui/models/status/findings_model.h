@@ -3,9 +3,9 @@
 #include <QAbstractTableModel>
 #include <vector>
 
-#include "engine/events/feed.h"
-#include "engine/recording/timeline/recorded_incident.h"
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/events/feed.h"
+#include "engine/monitor/recording/timeline/recorded_incident.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/keyed_model.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/export/export_table.h"

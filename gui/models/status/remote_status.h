@@ -2,7 +2,7 @@
 
 #include <QString>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui {

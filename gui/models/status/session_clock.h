@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 
 namespace swimscope::gui {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/wall_clock.h"
 

@@ -5,7 +5,7 @@
 #include <deque>
 #include <optional>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 
 namespace swimscope::gui {
 

@@ -4,7 +4,7 @@
 #include <QString>
 #include <map>
 
-#include "engine/events/feed.h"
+#include "engine/monitor/events/feed.h"
 
 namespace swimscope::gui {
 

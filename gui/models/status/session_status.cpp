@@ -1,7 +1,7 @@
 #include "gui/models/status/session_status.h"
 
-#include "engine/diagnosis/product/recipient.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/product/recipient.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"

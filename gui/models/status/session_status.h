@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "engine/diagnosis/product/product.h"
-#include "engine/diagnosis/status/pool_summary.h"
-#include "engine/events/feed.h"
-#include "engine/events/prepared_message.h"
+#include "engine/monitor/diagnosis/product/product.h"
+#include "engine/monitor/diagnosis/status/pool_summary.h"
+#include "engine/monitor/events/feed.h"
+#include "engine/monitor/events/prepared_message.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/models/status/remote_status.h"

@@ -2,7 +2,7 @@
 
 #include <QString>
 
-#include "engine/base/output_file.h"
+#include "engine/common/base/output_file.h"
 
 class QFileInfo;
 

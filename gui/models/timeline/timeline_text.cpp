@@ -2,8 +2,8 @@
 
 #include <QStringList>
 
-#include "engine/recording/timeline/leader_periods.h"
-#include "engine/recording/timeline/state_periods.h"
+#include "engine/monitor/recording/timeline/leader_periods.h"
+#include "engine/monitor/recording/timeline/state_periods.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/text_format.h"

@@ -4,8 +4,8 @@
 #include <QString>
 #include <span>
 
-#include "engine/recording/timeline/incident_bands.h"
-#include "engine/recording/timeline/lane_layout.h"
+#include "engine/monitor/recording/timeline/incident_bands.h"
+#include "engine/monitor/recording/timeline/lane_layout.h"
 
 namespace swimscope::gui {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "engine/diagnosis/status/unreachable_node.h"
+#include "engine/monitor/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/widgets/style/state_glyph.h"

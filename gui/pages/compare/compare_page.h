@@ -3,7 +3,7 @@
 #include <QString>
 #include <optional>
 
-#include "engine/events/capabilities.h"
+#include "engine/monitor/events/capabilities.h"
 #include "gui/pages/compare/cell_details_view.h"
 #include "gui/pages/compare/link_comparison.h"
 #include "gui/pages/compare/view_comparison.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/base/time.h"
-#include "engine/diagnosis/status/cluster_status_ref.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/diagnosis/status/cluster_status_ref.h"
 #include "gui/models/export/export_table.h"
 #include "gui/widgets/tables/matrix_content.h"
 

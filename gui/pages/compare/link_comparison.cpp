@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"

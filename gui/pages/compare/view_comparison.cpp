@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/app_protocols/display_tags.h"
+#include "engine/node/app_protocols/display_tags.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/member_views/member_views_text.h"

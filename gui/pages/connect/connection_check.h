@@ -2,7 +2,7 @@
 
 #include <QObject>
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "gui/pages/connect/connection_form.h"
 
 class QAction;

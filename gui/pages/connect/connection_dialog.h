@@ -3,7 +3,7 @@
 #include <QDialog>
 #include <QMap>
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/pages/connect/connection_form.h"
 

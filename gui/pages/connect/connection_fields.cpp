@@ -2,8 +2,8 @@
 
 #include <QCoreApplication>
 
-#include "engine/base/key_parser.h"
-#include "engine/base/seed.h"
+#include "engine/common/base/key_parser.h"
+#include "engine/common/base/seed.h"
 #include "gui/models/common/engine_text.h"
 
 namespace swimscope::gui {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 namespace swimscope::gui {
 

@@ -14,8 +14,8 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "engine/monitor/session/agent/agent_description.h"
 #include "engine/products/products.h"
-#include "engine/session/agent/agent_description.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/diagnosis/endpoint_diagnosis.h"
+#include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "gui/pages/connect/connection_form.h"
 #include "gui/widgets/banner.h"
 

@@ -15,7 +15,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/events/join_risk_text.h"
+#include "engine/monitor/events/join_risk_text.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"

@@ -9,10 +9,10 @@
 #include <optional>
 #include <utility>
 
-#include "engine/app_protocols/address_tags.h"
-#include "engine/app_protocols/display_tags.h"
-#include "engine/app_protocols/json_marker.h"
-#include "engine/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/address_tags.h"
+#include "engine/node/app_protocols/display_tags.h"
+#include "engine/node/app_protocols/json_marker.h"
+#include "engine/node/app_protocols/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/metadata_field.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 #include "gui/models/common/node_name.h"
 #include "gui/widgets/style/type_scale.h"
 

@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QRegularExpression>
 
-#include "engine/base/seed.h"
+#include "engine/common/base/seed.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

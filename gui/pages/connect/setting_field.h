@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "engine/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_table.h"
 
 class QLabel;
 class QLineEdit;

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/widgets/illustration.h"

@@ -4,7 +4,7 @@
 #include <QStringList>
 #include <QWidget>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/connection/recent_clusters.h"
 
 class QLabel;

@@ -2,10 +2,10 @@
 
 #include <QPersistentModelIndex>
 
-#include "engine/events/capabilities.h"
-#include "engine/events/journal_entry.h"
-#include "engine/events/message_record.h"
-#include "engine/events/traffic_summary.h"
+#include "engine/monitor/events/capabilities.h"
+#include "engine/monitor/events/journal_entry.h"
+#include "engine/monitor/events/message_record.h"
+#include "engine/monitor/events/traffic_summary.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/table_page.h"
 

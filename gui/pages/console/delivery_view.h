@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <QWidget>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 
 class QLabel;
 class QTableView;

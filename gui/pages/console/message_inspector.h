@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;

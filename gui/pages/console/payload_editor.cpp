@@ -15,10 +15,10 @@
 #include <chrono>
 #include <utility>
 
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/payload/invalid_source.h"
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/json/json.h"
+#include "engine/common/json/json.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/payload/invalid_source.h"
+#include "engine/node/app_protocols/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/payload_text.h"

@@ -5,7 +5,7 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "engine/app_protocols/limits.h"
+#include "engine/node/app_protocols/limits.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -10,9 +10,9 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
-#include "engine/diagnosis/rules/registry.h"
-#include "engine/diagnosis/status/formatting.h"
-#include "engine/diagnosis/summary/headline.h"
+#include "engine/monitor/diagnosis/rules/registry.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/summary/headline.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/findings_model.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/recording/timeline/recorded_incident.h"
+#include "engine/monitor/recording/timeline/recorded_incident.h"
 #include "gui/models/common/node_name.h"
 #include "gui/pages/inspector/inspector_view.h"
 

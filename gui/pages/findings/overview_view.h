@@ -2,7 +2,7 @@
 
 #include <QList>
 
-#include "engine/events/traffic_summary.h"
+#include "engine/monitor/events/traffic_summary.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;

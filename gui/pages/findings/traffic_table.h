@@ -3,7 +3,7 @@
 #include <QTableWidget>
 #include <vector>
 
-#include "engine/events/traffic_summary.h"
+#include "engine/monitor/events/traffic_summary.h"
 
 namespace swimscope::gui {
 

@@ -5,7 +5,7 @@
 #include <QTimer>
 #include <algorithm>
 
-#include "engine/diagnosis/status/formatting.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/saturating.h"

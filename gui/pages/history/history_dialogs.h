@@ -2,7 +2,7 @@
 
 #include <QDialog>
 
-#include "engine/recording/summary.h"
+#include "engine/monitor/recording/summary.h"
 #include "gui/models/history/history_preferences.h"
 
 class QCheckBox;

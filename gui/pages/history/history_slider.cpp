@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/recording/timeline/recorded_incident.h"
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/recorded_incident.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/history_model.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/map/map_view.h"
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/models/map/map_layout.h"
 #include "gui/models/map/packet_schedule.h"
 

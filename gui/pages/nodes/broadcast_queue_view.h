@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "engine/events/local_node_sample.h"
+#include "engine/monitor/events/local_node_sample.h"
 
 class QLabel;
 class QTableWidget;

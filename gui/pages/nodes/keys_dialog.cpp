@@ -5,8 +5,8 @@
 #include <QPushButton>
 #include <optional>
 
-#include "engine/base/key_fingerprint.h"
-#include "engine/base/key_parser.h"
+#include "engine/common/base/key_fingerprint.h"
+#include "engine/common/base/key_parser.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -2,7 +2,7 @@
 
 #include <QDialog>
 
-#include "engine/base/bytes.h"
+#include "engine/common/base/bytes.h"
 
 class QLabel;
 class QLineEdit;

@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "engine/events/local_node_sample.h"
+#include "engine/monitor/events/local_node_sample.h"
 
 class QLabel;
 class QToolButton;

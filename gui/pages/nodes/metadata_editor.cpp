@@ -2,10 +2,10 @@
 
 #include <QPlainTextEdit>
 
-#include "engine/app_protocols/json_marker.h"
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/member_role.h"
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/json_marker.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/member_role.h"
+#include "engine/node/app_protocols/tags.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "engine/app_protocols/event.h"
+#include "engine/node/app_protocols/event.h"
 #include "gui/pages/console/payload_editor.h"
 
 namespace swimscope::gui {

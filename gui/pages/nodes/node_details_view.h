@@ -3,7 +3,7 @@
 #include <QLabel>
 #include <optional>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/common/node_name.h"
 #include "gui/pages/inspector/inspector_view.h"
 

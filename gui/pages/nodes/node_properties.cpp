@@ -2,7 +2,7 @@
 
 #include <QLabel>
 
-#include "engine/app_protocols/serf/coordinate.h"
+#include "engine/node/app_protocols/serf/coordinate.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"

@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/common/node_name.h"
 
 class QLabel;

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "engine/diagnosis/status/unreachable_node.h"
+#include "engine/monitor/diagnosis/status/unreachable_node.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"

@@ -2,8 +2,8 @@
 
 #include <QString>
 
-#include "engine/base/time.h"
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/models/nodes/node_record.h"
 
 namespace swimscope::gui {

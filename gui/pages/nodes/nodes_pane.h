@@ -3,7 +3,7 @@
 #include <QVariantMap>
 #include <optional>
 
-#include "engine/events/local_node_sample.h"
+#include "engine/monitor/events/local_node_sample.h"
 #include "gui/models/common/node_name.h"
 #include "gui/pages/table_page.h"
 

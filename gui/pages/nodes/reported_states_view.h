@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/nodes/reported_state_model.h"
 

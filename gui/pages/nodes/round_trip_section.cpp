@@ -6,7 +6,7 @@
 #include <cmath>
 #include <optional>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"

@@ -2,7 +2,7 @@
 
 #include <QWidget>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/models/history/node_history.h"
 
 class QLabel;

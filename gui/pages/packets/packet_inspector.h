@@ -2,7 +2,7 @@
 
 #include <QSplitter>
 
-#include "engine/capture/packet_description.h"
+#include "engine/monitor/capture/packet_description.h"
 
 class QLabel;
 class QPlainTextEdit;

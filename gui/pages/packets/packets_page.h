@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 #include "gui/pages/table_page.h"
 
 class QCheckBox;

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 #include "gui/pages/table_page.h"
 #include "gui/pages/timeline/incident_table.h"
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "engine/recording/timeline/incident_bands.h"
-#include "engine/recording/timeline/lane_layout.h"
+#include "engine/monitor/recording/timeline/incident_bands.h"
+#include "engine/monitor/recording/timeline/lane_layout.h"
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/history/history_model.h"
 

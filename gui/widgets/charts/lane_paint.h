@@ -5,8 +5,8 @@
 #include <optional>
 #include <span>
 
-#include "engine/recording/timeline/lane_layout.h"
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/lane_layout.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 
 class QPainter;
 

@@ -3,7 +3,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/history/node_history.h"
 
 namespace swimscope::gui {

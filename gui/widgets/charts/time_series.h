@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/axis.h"
+#include "engine/common/base/axis.h"
 #include "gui/widgets/style/theme.h"
 
 class QPainter;

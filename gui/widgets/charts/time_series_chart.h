@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/widgets/charts/time_series.h"
 
 namespace swimscope::gui {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/axis.h"
+#include "engine/common/base/axis.h"
 #include "gui/widgets/style/state_glyph.h"
 
 namespace swimscope::gui {

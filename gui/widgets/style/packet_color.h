@@ -2,7 +2,7 @@
 
 #include <QColor>
 
-#include "engine/capture/packet_kind.h"
+#include "engine/monitor/capture/packet_kind.h"
 
 namespace swimscope::gui {
 

@@ -2,7 +2,7 @@
 
 #include <QRectF>
 
-#include "engine/events/message_record.h"
+#include "engine/monitor/events/message_record.h"
 
 class QPainter;
 

@@ -13,7 +13,7 @@ namespace swimscope::gui {
 /// One color per design token. This is the only place in the GUI that defines colors. A node state
 /// has a fill and an outline for its shapes, a text color and a background tint. The severities use
 /// the same hues: warning that of suspect, and error that of dead. The HTML report repeats these
-/// colors in engine/recording/report/style_sheet.h.
+/// colors in engine/monitor/recording/report/style_sheet.h.
 struct Theme {
     bool isDark = false;
     QColor window;

@@ -11,7 +11,7 @@
 #include <iterator>
 #include <stdexcept>
 
-#include "engine/library/cluster.h"
+#include "engine/node/library/cluster.h"
 
 namespace {
 

@@ -1,7 +1,7 @@
 // Usage: silent NAME IP [SEED]. A minimal library node that counts joins without logging them.
 #include <iostream>
 
-#include "engine/library/cluster.h"
+#include "engine/node/library/cluster.h"
 
 int main(int argc, char** argv) {
     if (argc < 3) {

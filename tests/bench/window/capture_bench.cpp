@@ -12,8 +12,8 @@
 #include <cstdio>
 #include <ctime>
 
-#include "engine/base/check.h"
-#include "engine/platform/process.h"
+#include "engine/common/base/check.h"
+#include "engine/common/platform/process.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/window_fixture.h"
 

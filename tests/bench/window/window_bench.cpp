@@ -9,8 +9,8 @@
 #include <cstdio>
 #include <ctime>
 
-#include "engine/events/feed_builder.h"
-#include "engine/platform/process.h"
+#include "engine/common/platform/process.h"
+#include "engine/monitor/events/feed_builder.h"
 #include "gui/widgets/style/theme.h"
 #include "tests/gui/support/window_fixture.h"
 #include "tests/support/recorded_cluster.h"

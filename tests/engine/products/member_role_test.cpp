@@ -1,9 +1,9 @@
-#include "engine/app_protocols/member_role.h"
+#include "engine/node/app_protocols/member_role.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/base/phrase.h"
+#include "engine/common/base/phrase.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/products.h"
 
 namespace swimscope::products {

@@ -1,8 +1,8 @@
-#include "engine/diagnosis/product/recipient.h"
+#include "engine/monitor/diagnosis/product/recipient.h"
 
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/tags.h"
 #include "engine/products/products.h"
 
 namespace swimscope::products {

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/limits.h"
-#include "engine/app_protocols/serf/serf_state_codec.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/serf/serf_state_codec.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/ring_state.h"
 

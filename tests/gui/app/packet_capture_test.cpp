@@ -5,7 +5,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "tests/gui/support/test_program.h"

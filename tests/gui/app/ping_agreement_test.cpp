@@ -4,11 +4,11 @@
 #include <deque>
 #include <set>
 
-#include "engine/cli/output/feed_printer.h"
-#include "engine/cli/output/status_json.h"
-#include "engine/events/feed_builder.h"
-#include "engine/service/metrics.h"
-#include "engine/sim/cluster/host.h"
+#include "engine/monitor/events/feed_builder.h"
+#include "engine/programs/cli/output/feed_printer.h"
+#include "engine/programs/cli/output/status_json.h"
+#include "engine/programs/service/metrics.h"
+#include "engine/simulator/sim/cluster/host.h"
 #include "gui/models/nodes/node_store.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/recorded_cluster.h"

@@ -7,9 +7,9 @@
 #include <cstdlib>
 #include <random>
 
-#include "engine/base/text_file.h"
-#include "engine/lab/limits.h"
-#include "engine/lab/run/saved_run.h"
+#include "engine/common/base/text_file.h"
+#include "engine/simulator/lab/limits.h"
+#include "engine/simulator/lab/run/saved_run.h"
 #include "gui/app/window/window_list.h"
 #include "gui/bridge/settings_mapping.h"
 #include "gui/models/common/engine_text.h"

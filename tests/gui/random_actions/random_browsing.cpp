@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "engine/base/random.h"
+#include "engine/common/base/random.h"
 #include "tests/gui/support/slow_click.h"
 #include "tests/gui/support/window_fixture.h"
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/tags.h"
 #include "gui/models/connection/connection_settings.h"
 
 namespace swimscope::gui::test {

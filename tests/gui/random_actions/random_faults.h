@@ -3,7 +3,7 @@
 #include <QTimer>
 #include <cstdint>
 
-#include "engine/base/random.h"
+#include "engine/common/base/random.h"
 #include "tests/gui/support/simulated_cluster.h"
 
 namespace swimscope::gui::test {

@@ -9,7 +9,7 @@
 #include <deque>
 #include <functional>
 
-#include "engine/base/random.h"
+#include "engine/common/base/random.h"
 #include "gui/app/window/window_list.h"
 #include "gui/lab/lab_window.h"
 

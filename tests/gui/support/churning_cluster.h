@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/events/feed_builder.h"
+#include "engine/monitor/events/feed_builder.h"
 #include "gui/bridge/session_models.h"
 #include "tests/support/recorded_cluster.h"
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/time.h"
-#include "engine/events/event_record.h"
+#include "engine/common/base/time.h"
+#include "engine/monitor/events/event_record.h"
 #include "tests/gui/support/member_list_status.h"
 #include "tests/support/feed_source.h"
 #include "tests/support/view_builder.h"

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/member_role.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/events/event_record.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/events/event_record.h"
+#include "engine/node/app_protocols/member_role.h"
 #include "engine/products/products.h"
 
 namespace swimscope::gui::test {

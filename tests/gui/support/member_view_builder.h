@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/member_role.h"
-#include "engine/diagnosis/status/verdict.h"
+#include "engine/monitor/diagnosis/status/verdict.h"
+#include "engine/node/app_protocols/member_role.h"
 #include "engine/products/products.h"
 #include "tests/gui/support/event_builder.h"
 

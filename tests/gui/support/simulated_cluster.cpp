@@ -12,12 +12,12 @@
 
 #include <QtCore/qtestsupport_core.h>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/base/check.h"
-#include "engine/events/feed_builder.h"
-#include "engine/recording/session_writer.h"
-#include "engine/session/demo/example_programs.h"
-#include "engine/session/limits.h"
+#include "engine/common/base/check.h"
+#include "engine/monitor/events/feed_builder.h"
+#include "engine/monitor/recording/session_writer.h"
+#include "engine/monitor/session/demo/example_programs.h"
+#include "engine/monitor/session/limits.h"
+#include "engine/node/app_protocols/tags.h"
 #include "gui/bridge/connection_doctor.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/result.h"
-#include "engine/session/session.h"
-#include "engine/sim/cluster/fault.h"
+#include "engine/common/base/result.h"
+#include "engine/monitor/session/session.h"
+#include "engine/simulator/sim/cluster/fault.h"
 
 namespace swimscope::sim {
 class Cluster;

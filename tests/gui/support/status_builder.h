@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 
 namespace swimscope::gui::test {
 

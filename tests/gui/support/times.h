@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/base/time.h"
+#include "engine/common/base/time.h"
 
 using namespace std::chrono_literals;
 

@@ -7,10 +7,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/capture/packet_queue.h"
-#include "engine/diagnosis/status/cluster_status.h"
-#include "engine/platform/terminal.h"
-#include "engine/session/session.h"
+#include "engine/common/platform/terminal.h"
+#include "engine/monitor/capture/packet_queue.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/monitor/session/session.h"
 
 using namespace swimscope;
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/session/demo/demo_cluster.h"
+#include "engine/monitor/session/demo/demo_cluster.h"
 
 using namespace swimscope;
 using session::DemoCluster;

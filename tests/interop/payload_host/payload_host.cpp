@@ -4,8 +4,8 @@
 #include <iostream>
 #include <string>
 
-#include "engine/app_protocols/payload/payload.h"
-#include "engine/app_protocols/payload/payload_source.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/payload/payload_source.h"
 
 using namespace swimscope;
 

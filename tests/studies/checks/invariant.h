@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/time.h"
-#include "engine/sim/cluster/fault.h"
-#include "engine/sim/cluster/ground_truth.h"
-#include "engine/sim/ids.h"
-#include "engine/sim/network/message_view.h"
-#include "engine/swim/event.h"
+#include "engine/common/base/time.h"
+#include "engine/node/swim/event.h"
+#include "engine/simulator/sim/cluster/fault.h"
+#include "engine/simulator/sim/cluster/ground_truth.h"
+#include "engine/simulator/sim/ids.h"
+#include "engine/simulator/sim/network/message_view.h"
 
 namespace swimscope::sim {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "engine/sim/cluster/trace_hash.h"
+#include "engine/simulator/sim/cluster/trace_hash.h"
 #include "tests/studies/checks/row_invariants.h"
 #include "tests/studies/checks/run_invariants.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/studies/checks/invariant.h"
 #include "tests/studies/checks/row_tracker.h"
 

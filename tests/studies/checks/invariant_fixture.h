@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "engine/swim/event.h"
+#include "engine/node/swim/event.h"
 #include "tests/studies/checks/invariant_checker.h"
 
 /// Helpers that feed hand-made events to an invariant checker in tests.

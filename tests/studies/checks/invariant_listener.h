@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/sim/cluster/cluster.h"
-#include "engine/sim/cluster/run_listener.h"
+#include "engine/simulator/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/run_listener.h"
 #include "tests/studies/checks/invariant_checker.h"
 
 namespace swimscope::sim {

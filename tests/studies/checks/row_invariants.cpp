@@ -3,7 +3,7 @@
 #include <string>
 #include <variant>
 
-#include "engine/sim/cluster/trace_hash.h"
+#include "engine/simulator/sim/cluster/trace_hash.h"
 
 namespace swimscope::sim {
 

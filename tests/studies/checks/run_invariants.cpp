@@ -3,9 +3,9 @@
 #include <string>
 #include <variant>
 
-#include "engine/swim/limits.h"
-#include "engine/swim/options.h"
-#include "engine/wire/limits.h"
+#include "engine/node/swim/limits.h"
+#include "engine/node/swim/options.h"
+#include "engine/node/wire/limits.h"
 
 namespace swimscope::sim {
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/sim/cluster/cluster_options.h"
+#include "engine/simulator/sim/cluster/cluster_options.h"
 #include "tests/studies/checks/invariant.h"
 
 /// Invariants on whole nodes and on the cluster.

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/swim/limits.h"
+#include "engine/node/swim/limits.h"
 #include "tests/studies/checks/invariant_fixture.h"
 
 namespace swimscope::sim {

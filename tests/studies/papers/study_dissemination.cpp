@@ -3,7 +3,7 @@
 #include <limits>
 #include <string>
 
-#include "engine/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/studies/papers/dissemination_model.h"
 #include "tests/studies/papers/study.h"
 

@@ -2,7 +2,7 @@
 #include <map>
 #include <string>
 
-#include "engine/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/studies/papers/study.h"
 
 namespace swimscope::sim {

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/serf/serf_state_codec.h"
-#include "engine/events/state_report.h"
+#include "engine/monitor/events/state_report.h"
+#include "engine/node/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/uuid.h"
 #include "tests/support/product_state.h"
 #include "tests/support/view_builder.h"

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/events/state_report.h"
+#include "engine/monitor/events/state_report.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/captured_response.h"
 #include "tests/support/ring_state.h"

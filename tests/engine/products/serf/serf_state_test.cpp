@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "engine/app_protocols/serf/serf_state_codec.h"
-#include "engine/events/state_report.h"
+#include "engine/monitor/events/state_report.h"
+#include "engine/node/app_protocols/serf/serf_state_codec.h"
 #include "engine/products/product_api.h"
 #include "tests/support/analyzer_fixture.h"
 #include "tests/support/product_state.h"

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/check.h"
-#include "engine/base/random.h"
-#include "engine/sim/cluster/cluster.h"
-#include "engine/sim/cluster/run_listener.h"
+#include "engine/common/base/check.h"
+#include "engine/common/base/random.h"
+#include "engine/simulator/sim/cluster/cluster.h"
+#include "engine/simulator/sim/cluster/run_listener.h"
 #include "tests/gui/support/simulated_cluster.h"
 
 namespace swimscope::gui::test::agreement {

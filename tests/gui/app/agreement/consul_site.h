@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/base/check.h"
-#include "engine/io/state_machine.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/common/base/check.h"
+#include "engine/common/io/state_machine.h"
+#include "engine/node/app_protocols/tags.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "tests/gui/support/simulated_cluster.h"
 
 namespace swimscope::gui::test::agreement {

@@ -9,13 +9,13 @@
 #include <map>
 #include <memory>
 
-#include "engine/base/format.h"
-#include "engine/cli/output/message_output.h"
-#include "engine/cli/output/status_json.h"
-#include "engine/cli/output/status_text.h"
-#include "engine/diagnosis/status/formatting.h"
-#include "engine/service/metrics.h"
-#include "engine/session/session.h"
+#include "engine/common/base/format.h"
+#include "engine/monitor/diagnosis/status/formatting.h"
+#include "engine/monitor/session/session.h"
+#include "engine/programs/cli/output/message_output.h"
+#include "engine/programs/cli/output/status_json.h"
+#include "engine/programs/cli/output/status_text.h"
+#include "engine/programs/service/metrics.h"
 
 namespace swimscope::gui::test::agreement {
 

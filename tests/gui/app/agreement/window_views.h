@@ -4,8 +4,8 @@
 #include <QTableView>
 #include <QTextDocumentFragment>
 
-#include "engine/recording/report/report.h"
-#include "engine/recording/timeline/state_periods.h"
+#include "engine/monitor/recording/report/report.h"
+#include "engine/monitor/recording/timeline/state_periods.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/map/cluster_map.h"

@@ -12,8 +12,8 @@
 
 #include <sys/stat.h>
 
-#include "engine/session/settings/settings.h"
-#include "engine/wire/packet_codec.h"
+#include "engine/monitor/session/settings/settings.h"
+#include "engine/node/wire/packet_codec.h"
 #include "gui/app/platform/command_line.h"
 #include "gui/pages/console/message_composer.h"
 #include "tests/gui/support/test_program.h"

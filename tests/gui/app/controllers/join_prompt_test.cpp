@@ -5,7 +5,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
-#include "engine/session/live/join/join_planner.h"
+#include "engine/monitor/session/live/join/join_planner.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/bridge/settings_mapping.h"
 #include "tests/gui/support/event_builder.h"

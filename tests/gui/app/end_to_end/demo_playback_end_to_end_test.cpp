@@ -4,7 +4,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
-#include "engine/lab/play/action_text.h"
+#include "engine/simulator/lab/play/action_text.h"
 #include "gui/lab/lab_window.h"
 #include "gui/lab/picture/shape_painter.h"
 #include "gui/models/common/wall_clock.h"

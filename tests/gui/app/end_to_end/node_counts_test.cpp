@@ -2,10 +2,10 @@
 #include <QTemporaryDir>
 #include <map>
 
-#include "engine/cli/output/status_text.h"
+#include "engine/monitor/recording/store/store_writer.h"
 #include "engine/products/products.h"
-#include "engine/recording/store/store_writer.h"
-#include "engine/service/metrics.h"
+#include "engine/programs/cli/output/status_text.h"
+#include "engine/programs/service/metrics.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/pages/cluster/state_counts.h"
 #include "tests/gui/support/test_program.h"

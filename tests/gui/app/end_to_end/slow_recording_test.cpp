@@ -2,7 +2,7 @@
 #include <QPushButton>
 #include <atomic>
 
-#include "engine/recording/session_writer.h"
+#include "engine/monitor/recording/session_writer.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"
 #include "tests/support/status_entry.h"

@@ -4,7 +4,7 @@
 #include <QScopeGuard>
 #include <QTemporaryDir>
 
-#include "engine/cli/commands/node_program.h"
+#include "engine/programs/cli/commands/node_program.h"
 #include "gui/models/connection/key_store.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/support/loopback_address.h"

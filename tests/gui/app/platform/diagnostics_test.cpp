@@ -1,6 +1,6 @@
 #include "gui/app/platform/diagnostics.h"
 
-#include "engine/diagnosis/status/cluster_status.h"
+#include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;

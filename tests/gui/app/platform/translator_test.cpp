@@ -4,7 +4,7 @@
 #include <QLocale>
 #include <QRegularExpression>
 
-#include "engine/base/format.h"
+#include "engine/common/base/format.h"
 #include "gui/models/common/engine_text.h"
 #include "tests/gui/support/test_program.h"
 

@@ -3,8 +3,8 @@
 #include <QTableView>
 #include <QTextDocument>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/sim/cluster/cluster.h"
+#include "engine/node/app_protocols/tags.h"
+#include "engine/simulator/sim/cluster/cluster.h"
 #include "gui/pages/console/recipient_field.h"
 #include "gui/widgets/style/eliding_proxy_style.h"
 #include "tests/gui/support/context_menu.h"

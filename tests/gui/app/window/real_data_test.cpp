@@ -1,7 +1,7 @@
 #include <QHeaderView>
 #include <QTableView>
 
-#include "engine/diagnosis/findings/node_label.h"
+#include "engine/monitor/diagnosis/findings/node_label.h"
 #include "gui/widgets/wrapping_label.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/painted_text.h"

@@ -3,7 +3,7 @@
 #include <QDir>
 #include <QImage>
 
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
 #include "tests/gui/support/console_rows.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/window_fixture.h"

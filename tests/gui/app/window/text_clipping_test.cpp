@@ -12,8 +12,8 @@
 #include <QTimer>
 #include <functional>
 
-#include "engine/app_protocols/tags.h"
-#include "engine/session/live/join/join_planner.h"
+#include "engine/monitor/session/live/join/join_planner.h"
+#include "engine/node/app_protocols/tags.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/window/help_dialogs.h"
 #include "gui/app/window/main_window.h"

@@ -1,4 +1,4 @@
-#include "engine/base/axis.h"
+#include "engine/common/base/axis.h"
 
 #include "tests/gui/support/test_program.h"
 

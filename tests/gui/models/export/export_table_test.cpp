@@ -8,7 +8,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
 #include "tests/gui/support/test_program.h"
 #include "tests/gui/support/times.h"
 

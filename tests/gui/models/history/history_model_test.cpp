@@ -2,7 +2,7 @@
 
 #include <QSignalSpy>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/history/history_player.h"
 #include "tests/gui/support/history_builder.h"
 #include "tests/gui/support/test_program.h"

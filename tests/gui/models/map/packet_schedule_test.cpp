@@ -1,6 +1,6 @@
 #include "gui/models/map/packet_schedule.h"
 
-#include "engine/app_protocols/serf/serf_codec.h"
+#include "engine/node/app_protocols/serf/serf_codec.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "tests/gui/support/test_program.h"
 

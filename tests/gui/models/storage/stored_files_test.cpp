@@ -3,7 +3,7 @@
 #include <QSignalSpy>
 #include <QtTest>
 
-#include "engine/platform/unix_socket.h"
+#include "engine/common/platform/unix_socket.h"
 #include "gui/models/connection/profile_store.h"
 #include "gui/models/connection/saved_messages.h"
 #include "gui/models/export/export_table.h"

@@ -1,4 +1,4 @@
-#include "engine/recording/timeline/lane_layout.h"
+#include "engine/monitor/recording/timeline/lane_layout.h"
 
 #include "gui/models/timeline/timeline_text.h"
 #include "tests/gui/support/summary_builder.h"

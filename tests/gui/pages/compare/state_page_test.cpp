@@ -8,8 +8,8 @@
 #include <QSignalSpy>
 #include <QTableView>
 
-#include "engine/app_protocols/payload/comparison.h"
-#include "engine/diagnosis/analyzer.h"
+#include "engine/monitor/diagnosis/analyzer.h"
+#include "engine/node/app_protocols/payload/comparison.h"
 #include "engine/products/products.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"

@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <string_view>
 
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/tags.h"
 #include "tests/gui/support/test_program.h"
 
 namespace swimscope::gui::test {

@@ -13,7 +13,7 @@
 #include <QTimer>
 #include <QtTest>
 
-#include "engine/base/redactor.h"
+#include "engine/common/base/redactor.h"
 #include "engine/products/products.h"
 #include "gui/pages/console/message_composer.h"
 #include "tests/gui/support/test_program.h"

@@ -6,7 +6,7 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "engine/recording/timeline/wall_time_scale.h"
+#include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/pages/history/history_bar.h"

@@ -8,7 +8,7 @@
 #include <QTimer>
 #include <algorithm>
 
-#include "engine/app_protocols/tags.h"
+#include "engine/node/app_protocols/tags.h"
 #include "gui/models/nodes/node_table_model.h"
 #include "tests/gui/support/context_menu.h"
 #include "tests/gui/support/event_builder.h"

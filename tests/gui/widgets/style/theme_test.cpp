@@ -3,7 +3,7 @@
 #include <QApplication>
 #include <QSignalSpy>
 
-#include "engine/recording/report/style_sheet.h"
+#include "engine/monitor/recording/report/style_sheet.h"
 #include "tests/gui/support/images.h"
 #include "tests/gui/support/test_program.h"
 

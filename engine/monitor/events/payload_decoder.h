@@ -1,0 +1,14 @@
+#pragma once
+
+#include <string_view>
+
+#include "engine/node/app_protocols/payload/payload.h"
+
+namespace swimscope::events {
+
+/// Decodes a user message with the schema of the product `productId` if it matches and the result
+/// fits the decoding budget, and otherwise with app_protocols::decodePayload(). Callable from any
+/// thread.
+app_protocols::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId);
+
+}  // namespace swimscope::events

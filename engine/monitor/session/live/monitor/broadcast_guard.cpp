@@ -1,0 +1,49 @@
+#include "engine/monitor/session/live/monitor/broadcast_guard.h"
+
+#include <algorithm>
+
+#include "engine/node/app_protocols/member_role.h"
+#include "engine/products/products.h"
+
+namespace swimscope::session {
+
+namespace {
+
+bool isKnownProduct(const diagnosis::Product& product) {
+    return &product != &products::all().plain();
+}
+
+bool isProductNamed(const LiveSettings& settings) {
+    const bool hasAgentConfig =
+        settings.agent.location != diagnosis::ConfiguredAgent::Location::None;
+    return hasAgentConfig || isKnownProduct(products::all().find(settings.app));
+}
+
+/// A dead node counts too, because it may still run.
+bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
+    return std::all_of(view.rows.begin(), view.rows.end(), [](const poller::ViewRow& row) {
+        return app_protocols::isSwimscope(*row.identity);
+    });
+}
+
+}  // namespace
+
+bool relaysBroadcasts(const poller::MemberView& view) {
+    const diagnosis::ProductList& products = products::all();
+    return isKnownProduct(products.findProduct(products.detectState(view))) ||
+           listsOnlySwimscopeNodes(view);
+}
+
+BroadcastGuard::BroadcastGuard(const LiveSettings& settings)
+    : m_settings(settings), m_isRelaying(isProductNamed(settings)) {}
+
+void BroadcastGuard::handleView(const poller::MemberView& view, const diagnosis::Product& product) {
+    m_hasOnlySwimscopeNodes = m_hasOnlySwimscopeNodes && listsOnlySwimscopeNodes(view);
+    m_isRelaying = isKnownProduct(product) || m_hasOnlySwimscopeNodes;
+}
+
+bool BroadcastGuard::allowsUdpAnywhere() const {
+    return m_settings.alwaysPing || isProductNamed(m_settings);
+}
+
+}  // namespace swimscope::session

@@ -1,0 +1,111 @@
+#include "engine/node/app_protocols/display_tags.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/common/json/json.h"
+#include "engine/node/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/limits.h"
+#include "engine/node/app_protocols/payload/comparison.h"
+#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/node/app_protocols/tags.h"
+
+namespace swimscope::app_protocols {
+
+namespace {
+
+constexpr std::size_t kMaxCanonicalDepth = 32;
+
+void flattenObject(const json::Value& object, const std::string& prefix, Tags& fields) {
+    for (const json::Value& member : object.children) {
+        if (member.type == json::Type::Object) {
+            flattenObject(member, prefix + member.key + '.', fields);
+        } else if (member.type == json::Type::String) {
+            fields[prefix + member.key] = member.text;
+        } else {
+            fields[prefix + member.key] = json::write(member);
+        }
+    }
+}
+
+std::size_t measureFields(const Tags& fields) {
+    std::size_t bytes = 0;
+    for (const auto& [key, value] : fields) {
+        bytes += key.size() + value.size();
+    }
+    return bytes;
+}
+
+std::size_t measureDepth(const json::Value& value) {
+    std::size_t depth = 0;
+    for (const json::Value& child : value.children) {
+        depth = std::max(depth, measureDepth(child));
+    }
+    const bool isContainer = value.type == json::Type::Object || value.type == json::Type::Array;
+    return isContainer ? depth + 1 : 0;
+}
+
+/// Returns true for JSON, msgpack or gob with at most `maxDepth` levels. Unlike protobuf, those
+/// formats name their fields.
+bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
+    return payload.isStructured() && payload.format != DecodedPayload::Format::Protobuf &&
+           measureDepth(payload.value) <= maxDepth;
+}
+
+void canonicalize(json::Value& value) {
+    if (value.type == json::Type::Number) {
+        value.text = normalizeNumber(value.text);
+    } else if (value.type == json::Type::Object) {
+        std::ranges::stable_sort(value.children, {}, &json::Value::key);
+    }
+    for (json::Value& child : value.children) {
+        canonicalize(child);
+    }
+}
+
+}  // namespace
+
+PayloadFormat detectPayloadFormat(base::BytesView payload) {
+    if (payload.empty()) {
+        return PayloadFormat::Empty;
+    }
+    const DecodedPayload decoded = decodePayload(payload);
+    // The local node cannot write gob without a sample.
+    const bool canBeWritten = !decoded.isGuess() && decoded.format != DecodedPayload::Format::Gob;
+    if (canBeWritten && hasNamedFields(decoded, kMaxMetaDepth) &&
+        decoded.value.type == json::Type::Object) {
+        return decoded.format == DecodedPayload::Format::Json ? PayloadFormat::Json
+                                                              : PayloadFormat::Msgpack;
+    }
+    return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
+}
+
+std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
+    DecodedPayload payload = decodePayload(bytes);
+    if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
+        return std::nullopt;
+    }
+    canonicalize(payload.value);
+    return json::write(payload.value);
+}
+
+Tags readDisplayTags(base::BytesView meta) {
+    if (meta.size() <= kMaxMetaBytes && !isTagMap(meta)) {
+        // Fields take precedence, because JSON that contains "=" can also be valid tag text.
+        const DecodedPayload payload = decodePayload(meta);
+        Tags fields;
+        if (payload.value.type == json::Type::Object && hasNamedFields(payload, kMaxMetaDepth)) {
+            flattenObject(payload.value, "", fields);
+        }
+        if (!fields.empty() && fields.size() <= kMaxMetaFields &&
+            measureFields(fields) <= kMaxMetaFieldBytes) {
+            return fields;
+        }
+    }
+    return readTags(meta);
+}
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "engine/common/base/bytes.h"
+#include "engine/common/json/json.h"
+#include "engine/node/app_protocols/event.h"
+
+namespace swimscope::app_protocols {
+
+/// Maximum number of fields and maximum nesting depth of JSON or msgpack metadata.
+inline constexpr std::size_t kMaxMetaFields = 64;
+inline constexpr std::size_t kMaxMetaDepth = 8;
+/// Maximum total size of the keys and values of those fields, which are stored for every node.
+inline constexpr std::size_t kMaxMetaFieldBytes = 2048;
+
+/// The encoding of a plain program's metadata or ack payload.
+enum class PayloadFormat : std::uint8_t {
+    Empty,
+    TagText,  ///< "k=v k=v"
+    Json,     ///< A JSON object
+    Msgpack,  ///< A msgpack map
+    Unknown,
+};
+/// Callable from any thread.
+PayloadFormat detectPayloadFormat(base::BytesView payload);
+
+/// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON object
+/// or msgpack map, or else readTags(). Nested keys are joined with dots, and a value other than a
+/// string keeps its JSON form. Metadata that is malformed or exceeds kMaxMetaBytes or one of the
+/// limits above has no fields. Callable from any thread.
+///
+/// The diagnosis uses readTags(), because a field such as `role` has no meaning to Serf or Consul.
+Tags readDisplayTags(base::BytesView meta);
+
+/// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
+/// equal text. A type byte is skipped. Returns nullopt for other input and above kMaxDecodedBytes.
+/// Callable from any thread.
+std::optional<std::string> toCanonicalJson(base::BytesView bytes);
+
+}  // namespace swimscope::app_protocols

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <cstdint>
+
+#include "engine/common/base/bytes.h"
+
+namespace swimscope::wire {
+
+/// Computes the IEEE CRC-32 (protocol.md 3.2). The check value for "123456789" is cbf43926.
+std::uint32_t crc32(base::BytesView bytes);
+
+}  // namespace swimscope::wire
