@@ -20,9 +20,10 @@ endif()
 
 # Layers in dependency order. The first group forms the public library. LAYERS in
 # tests/lint/rules.py lists what each layer may include.
-set(folders common/platform common/base node/wire common/io node/swim common/net node/library)
+set(folders common/platform common/base common/msgpack common/io common/net node/wire node/swim
+  node/library)
 if(SWIMSCOPE_PROGRAMS)
-  list(APPEND folders common/json monitor/poller node/app_protocols monitor/diagnosis products
+  list(APPEND folders common/json payload monitor/poller node/app_protocols monitor/diagnosis products
     monitor/events monitor/capture monitor/recording simulator/sim simulator/lab simulator/course
     common/logging monitor/session programs/service programs/options programs/cli)
 endif()
@@ -37,7 +38,7 @@ set(SWIMSCOPE_LAYER_FOLDERS ${folders} PARENT_SCOPE)
 
 # These layers run for every packet and every simulated event.
 if(SWIMSCOPE_FAST_CORE)
-  foreach(layer base wire io swim)
+  foreach(layer base msgpack wire io swim)
     target_compile_options(swimscope_${layer} PRIVATE -O2)
   endforeach()
 endif()

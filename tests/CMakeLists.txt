@@ -69,6 +69,7 @@ foreach(folder ${SWIMSCOPE_LAYER_FOLDERS})
   endif()
 endforeach()
 
+target_link_libraries(payload_test PRIVATE swimscope_app_protocols)
 target_link_libraries(products_test PRIVATE swimscope_events)
 # These tests run against simulated clusters.
 target_link_libraries(poller_test PRIVATE swimscope_events swimscope_sim)

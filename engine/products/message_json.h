@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/common/base/format.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/common/msgpack/unpacker.h"
 
 /// A product converts a protobuf message to JSON by way of msgpack
 /// (app_protocols::msgpackToJson()), so that one JSON writer serves all formats.

@@ -15,8 +15,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/node/app_protocols/payload/comparison.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/comparison.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/widgets/style/theme.h"

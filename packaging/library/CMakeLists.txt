@@ -9,7 +9,7 @@ find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(SWIMSCOPE_CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 
-set(layers platform base io wire swim net library)
+set(layers platform base msgpack io wire swim net library)
 set(include ${PROJECT_BINARY_DIR}/include)
 
 # The static library may be linked into a plugin.

@@ -6,10 +6,10 @@
 #include <arpa/inet.h>
 
 #include "engine/common/base/base64_groups.h"
+#include "engine/common/base/checksum.h"
 #include "engine/common/base/rewording.h"
 #include "engine/common/platform/network.h"
 #include "engine/node/wire/aes_gcm.h"
-#include "engine/node/wire/checksum.h"
 #include "engine/node/wire/snappy.h"
 
 namespace {

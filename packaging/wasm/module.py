@@ -14,13 +14,13 @@ ZIG_PREFIX = ROOT / "build/zig"
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
 NATIVE_SOURCES = ("common/base/base64_groups.cpp", "common/base/key_fingerprint.cpp",
                   "common/base/output_file.cpp", "common/base/redactor.cpp", "common/base/rewording.cpp",
-                  "common/base/text_file.cpp", "node/wire/aes_gcm.cpp", "node/wire/checksum.cpp",
+                  "common/base/text_file.cpp", "node/wire/aes_gcm.cpp", "common/base/checksum.cpp",
                   "node/wire/snappy.cpp")
 # The simulator needs only Serf's encoding. Other sources of that layer depend on Protobuf.
 PARTIAL_LAYERS = {
-    "node/app_protocols": ("member_role.cpp", "tags.cpp", "payload/go_time.cpp", "payload/json_scalars.cpp",
-                      "payload/msgpack_json.cpp", "payload/notation.cpp", "serf/msgpack.cpp",
-                      "serf/serf_address_lookup.cpp", "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
+    "node/app_protocols": ("member_role.cpp", "tags.cpp", "serf/serf_address_lookup.cpp",
+                           "serf/serf_codec.cpp", "serf/serf_state_codec.cpp"),
+    "payload": ("go_time.cpp", "json_scalars.cpp", "msgpack_json.cpp", "notation.cpp"),
 }
 # Like the native build, this sets no floating-point option, which could change the traces.
 OPTIONS = ("-std=c++23", "-Os", "-s", "-mexec-model=reactor", "-Wl,-z,stack-size=1048576")

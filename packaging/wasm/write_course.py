@@ -14,7 +14,7 @@ from module import HERE, ROOT, ZIG_PREFIX, build_module
 
 # The slowest units come first, so that they compile in parallel with the rest.
 LAYERS = ("simulator/lab", "simulator/sim", "node/swim", "simulator/course", "node/wire", "common/base",
-          "node/app_protocols", "common/json", "common/io")
+          "node/app_protocols", "common/json", "common/io", "common/msgpack", "payload")
 LANGUAGES = ("en", "zh_CN")
 MAX_PAGE_BYTES = 3_000_000
 TEMPLATE = ROOT / "resources/course/index.html"

@@ -9,10 +9,10 @@
 
 #include <benchmark/benchmark.h>
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/monitor/diagnosis/analyzer.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 #include "engine/node/app_protocols/tags.h"
 #include "engine/products/products.h"

@@ -3,8 +3,8 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_source.h"
 
 /// Payload decoding benchmarks. The argument is the number of records in the payload.
 namespace {

@@ -13,7 +13,7 @@ set(remote_needs fuzz_front_ends)
 set(capture_needs fuzz_front_ends)
 set(pcap_needs fuzz_front_ends)
 set(http_response_needs swimscope_session)
-set(payload_needs swimscope_app_protocols)
+set(payload_needs swimscope_payload)
 
 add_library(fuzz_front_ends STATIC front_ends.cpp)
 target_link_libraries(fuzz_front_ends PUBLIC swimscope_cli)
@@ -56,6 +56,7 @@ if(SWIMSCOPE_FUZZ)
   # Instrument the code under test for coverage. The options propagate to dependent targets.
   foreach(library swimscope_platform swimscope_base swimscope_wire swimscope_swim swimscope_poller
           swimscope_app_protocols swimscope_diagnosis swimscope_recording swimscope_sim swimscope_lab
+          swimscope_msgpack swimscope_payload
           swimscope_json swimscope_products swimscope_capture swimscope_session swimscope_cli)
     target_compile_options(${library} PUBLIC -fsanitize=address,fuzzer-no-link)
     target_link_options(${library} PUBLIC -fsanitize=address)

@@ -2,9 +2,9 @@
 #include <string>
 
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
-#include "engine/node/app_protocols/payload/payload_tree.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_source.h"
+#include "engine/payload/payload_tree.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"
 

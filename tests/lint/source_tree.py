@@ -13,8 +13,9 @@ SKIPPED_FOLDERS = {"vectors", "corpus", "__pycache__"}
 
 # The folders of engine/ and their layers. A part without layers is a layer itself.
 PARTS = {
-    "common": ("platform", "base", "json", "logging", "io", "net"),
+    "common": ("platform", "base", "json", "msgpack", "logging", "io", "net"),
     "node": ("wire", "swim", "app_protocols", "library"),
+    "payload": (),
     "monitor": ("poller", "diagnosis", "events", "capture", "recording", "session"),
     "products": (),
     "simulator": ("sim", "lab", "course"),

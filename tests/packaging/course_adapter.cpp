@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "engine/common/base/address.h"
+#include "engine/common/base/checksum.h"
 #include "engine/common/json/json.h"
-#include "engine/node/wire/checksum.h"
 #include "engine/node/wire/cipher.h"
 #include "engine/node/wire/snappy.h"
 #include "packaging/wasm/exports.h"

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 
 /// Encoders of Serf messages that Swimscope only receives, and decoders of those that it only

@@ -1,1 +1,1 @@
-swimscope_add_layer(base LINKS swimscope_platform OpenSSL::Crypto)
+swimscope_add_layer(base LINKS swimscope_platform OpenSSL::Crypto ZLIB::ZLIB)

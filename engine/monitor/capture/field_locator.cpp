@@ -3,7 +3,7 @@
 #include <map>
 #include <ranges>
 
-#include "engine/node/wire/msgpack_reader.h"
+#include "engine/common/msgpack/reader.h"
 
 namespace swimscope::capture {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/monitor/capture/packet_description.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 
 /// Sets Field::range in the descendants of a field that has bytes. The decoders report no
 /// positions, so each field is found again by its name. A range covers the key and the value.

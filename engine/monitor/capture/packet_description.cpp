@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "engine/common/base/format.h"
+#include "engine/common/msgpack/scanner.h"
 #include "engine/monitor/capture/field_locator.h"
 #include "engine/monitor/capture/limits.h"
 #include "engine/monitor/events/payload_decoder.h"
 #include "engine/node/app_protocols/tags.h"
 #include "engine/node/wire/message_codec.h"
-#include "engine/node/wire/msgpack_scanner.h"
 #include "engine/node/wire/push_pull_reader.h"
 
 namespace swimscope::capture {

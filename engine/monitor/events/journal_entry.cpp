@@ -9,7 +9,7 @@
 #include "engine/monitor/events/journal_text.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::events {
 

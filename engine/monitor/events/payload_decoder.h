@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::events {
 

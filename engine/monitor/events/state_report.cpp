@@ -10,7 +10,7 @@
 #include "engine/monitor/diagnosis/state/app_state_tracker.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/comparison.h"
+#include "engine/payload/comparison.h"
 #include "engine/products/products.h"
 
 namespace swimscope::events {

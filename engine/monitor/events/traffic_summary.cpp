@@ -6,7 +6,7 @@
 #include <ranges>
 
 #include "engine/common/base/format.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::events {
 

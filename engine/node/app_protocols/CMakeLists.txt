@@ -7,5 +7,5 @@ target_include_directories(swimscope_protobuf SYSTEM PUBLIC
   ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/proto)
 protobuf_generate(TARGET swimscope_protobuf LANGUAGE cpp IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR})
 
-swimscope_add_layer(app_protocols LINKS swimscope_swim swimscope_json)
+swimscope_add_layer(app_protocols LINKS swimscope_swim swimscope_payload)
 target_link_libraries(swimscope_app_protocols PRIVATE swimscope_protobuf)

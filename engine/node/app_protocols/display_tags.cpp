@@ -9,9 +9,9 @@
 #include "engine/common/json/json.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/comparison.h"
-#include "engine/node/app_protocols/payload/payload.h"
 #include "engine/node/app_protocols/tags.h"
+#include "engine/payload/comparison.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::app_protocols {
 

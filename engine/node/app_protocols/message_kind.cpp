@@ -4,7 +4,7 @@
 #include <initializer_list>
 #include <set>
 
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/serf/serf_keys.h"
 

@@ -1,12 +1,12 @@
 #include "engine/node/app_protocols/tags.h"
 
 #include "engine/common/base/text_list.h"
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/json_marker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/node/app_protocols/payload/msgpack_json.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/payload/msgpack_json.h"
 
 namespace swimscope::app_protocols {
 

@@ -1,1 +1,1 @@
-swimscope_add_layer(wire LINKS swimscope_base OpenSSL::Crypto Snappy::snappy ZLIB::ZLIB)
+swimscope_add_layer(wire LINKS swimscope_msgpack OpenSSL::Crypto Snappy::snappy)

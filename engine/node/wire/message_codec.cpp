@@ -1,6 +1,6 @@
 #include "engine/node/wire/message_codec.h"
 
-#include "engine/node/wire/msgpack_writer.h"
+#include "engine/common/msgpack/writer.h"
 
 namespace swimscope::wire {
 

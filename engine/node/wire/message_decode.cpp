@@ -2,10 +2,10 @@
 #include <limits>
 #include <string>
 
+#include "engine/common/msgpack/reader.h"
+#include "engine/common/msgpack/scanner.h"
 #include "engine/node/wire/fast_decode.h"
 #include "engine/node/wire/message_codec.h"
-#include "engine/node/wire/msgpack_reader.h"
-#include "engine/node/wire/msgpack_scanner.h"
 
 namespace swimscope::wire {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/node/wire/checksum.h"
+#include "engine/common/base/checksum.h"
 #include "engine/node/wire/cipher.h"
 #include "engine/node/wire/foreign.h"
 #include "engine/node/wire/label.h"

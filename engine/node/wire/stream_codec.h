@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "engine/common/base/bytes.h"
+#include "engine/common/msgpack/scanner.h"
 #include "engine/node/wire/message.h"
 #include "engine/node/wire/message_codec.h"
-#include "engine/node/wire/msgpack_scanner.h"
 #include "engine/node/wire/node_states.h"
 #include "engine/node/wire/security.h"
 #include "engine/node/wire/stream_unwrapper.h"

@@ -2,12 +2,12 @@
 
 #include <utility>
 
+#include "engine/common/msgpack/reader.h"
 #include "engine/node/wire/cipher.h"
 #include "engine/node/wire/foreign.h"
 #include "engine/node/wire/label.h"
 #include "engine/node/wire/limits.h"
 #include "engine/node/wire/lzw.h"
-#include "engine/node/wire/msgpack_reader.h"
 #include "engine/node/wire/snappy.h"
 #include "engine/node/wire/stream_layout.h"
 

@@ -6,7 +6,7 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/localized_text.h"
-#include "engine/node/wire/msgpack_scanner.h"
+#include "engine/common/msgpack/scanner.h"
 #include "engine/node/wire/security.h"
 
 namespace swimscope::wire {

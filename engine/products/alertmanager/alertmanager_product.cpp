@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/msgpack_json.h"
+#include "engine/payload/msgpack_json.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/replica_tracker.h"
 #include "engine/products/alertmanager/silence_json.h"

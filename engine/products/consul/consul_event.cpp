@@ -1,6 +1,6 @@
 #include "engine/products/consul/consul_event.h"
 
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/common/msgpack/unpacker.h"
 
 namespace swimscope::products {
 

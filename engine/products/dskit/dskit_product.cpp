@@ -1,5 +1,5 @@
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/msgpack_json.h"
+#include "engine/payload/msgpack_json.h"
 #include "engine/products/dskit/ring_rules.h"
 #include "engine/products/future_timestamp.h"
 #include "engine/products/message_json.h"

@@ -1,9 +1,9 @@
 #include "engine/products/serf/serf_product.h"
 
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/payload/msgpack_json.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 #include "engine/node/app_protocols/tags.h"
+#include "engine/payload/msgpack_json.h"
 #include "engine/products/serf/serf_rules.h"
 #include "engine/products/serf/serf_state.h"
 #include "engine/products/shell_command.h"

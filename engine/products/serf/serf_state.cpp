@@ -4,9 +4,9 @@
 #include <map>
 #include <optional>
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 #include "engine/products/protobuf_parse.h"
 #include "serf/serf.pb.h"

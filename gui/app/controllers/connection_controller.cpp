@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/bridge/settings_mapping.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "engine/monitor/diagnosis/status/formatting.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/wall_clock.h"

@@ -7,9 +7,9 @@
 
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/json_marker.h"
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
 #include "engine/node/app_protocols/tags.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_source.h"
 
 namespace swimscope::gui {
 

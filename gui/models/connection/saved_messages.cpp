@@ -13,8 +13,8 @@
 
 #include "engine/common/base/redactor.h"
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_tree.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_tree.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"
 #include "gui/models/storage/settings_file.h"

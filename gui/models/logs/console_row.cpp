@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "engine/monitor/events/traffic_summary.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"

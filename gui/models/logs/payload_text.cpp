@@ -6,8 +6,8 @@
 
 #include "engine/common/json/json.h"
 #include "engine/monitor/events/payload_decoder.h"
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_source.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 

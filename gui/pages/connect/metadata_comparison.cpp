@@ -12,7 +12,7 @@
 #include "engine/node/app_protocols/address_tags.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/json_marker.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/metadata_field.h"

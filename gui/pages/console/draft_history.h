@@ -4,7 +4,7 @@
 #include <QString>
 #include <optional>
 
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload_source.h"
 
 namespace swimscope::gui {
 

@@ -17,8 +17,8 @@
 
 #include "engine/common/json/json.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/invalid_source.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/invalid_source.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/payload_text.h"

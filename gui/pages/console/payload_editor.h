@@ -7,7 +7,7 @@
 #include <memory>
 #include <optional>
 
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload_source.h"
 #include "gui/pages/console/payload_file.h"
 
 class QCheckBox;

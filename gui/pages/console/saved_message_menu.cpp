@@ -7,7 +7,7 @@
 #include <QPushButton>
 #include <utility>
 
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/row_menu.h"

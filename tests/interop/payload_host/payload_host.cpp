@@ -4,8 +4,8 @@
 #include <iostream>
 #include <string>
 
-#include "engine/node/app_protocols/payload/payload.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload.h"
+#include "engine/payload/payload_source.h"
 
 using namespace swimscope;
 

@@ -3,11 +3,11 @@
 #include <functional>
 #include <iterator>
 
+#include "engine/common/base/checksum.h"
 #include "engine/monitor/diagnosis/evidence/evidence.h"
 #include "engine/monitor/diagnosis/state/addresses.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/monitor/diagnosis/thresholds.h"
-#include "engine/node/wire/checksum.h"
 
 namespace swimscope::diagnosis {
 

@@ -4,12 +4,12 @@
 #include <cstdio>
 #include <tuple>
 
+#include "engine/common/base/checksum.h"
 #include "engine/monitor/diagnosis/evidence/node_traits.h"
 #include "engine/monitor/diagnosis/findings/incident.h"
 #include "engine/monitor/diagnosis/findings/refinement.h"
 #include "engine/monitor/diagnosis/limits.h"
 #include "engine/monitor/diagnosis/rules/registry.h"
-#include "engine/node/wire/checksum.h"
 
 namespace swimscope::diagnosis {
 

@@ -5,7 +5,7 @@
 
 #include "engine/monitor/diagnosis/limits.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/comparison.h"
+#include "engine/payload/comparison.h"
 
 namespace swimscope::diagnosis {
 

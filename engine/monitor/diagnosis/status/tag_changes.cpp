@@ -3,7 +3,7 @@
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/payload.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::diagnosis {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/common/base/checksum.h"
 #include "engine/monitor/poller/limits.h"
-#include "engine/node/wire/checksum.h"
 #include "engine/node/wire/push_pull_reader.h"
 
 namespace swimscope::poller {

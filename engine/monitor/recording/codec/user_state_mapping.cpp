@@ -4,8 +4,8 @@
 #include "engine/monitor/recording/codec/list_mapping.h"
 #include "engine/monitor/recording/codec/mapping.h"
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/payload/comparison.h"
 #include "engine/node/wire/limits.h"
+#include "engine/payload/comparison.h"
 
 namespace swimscope::recording::codec {
 

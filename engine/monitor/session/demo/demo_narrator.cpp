@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "engine/node/app_protocols/payload/payload.h"
 #include "engine/node/swim/captions.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::session {
 

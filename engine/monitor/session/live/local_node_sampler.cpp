@@ -6,10 +6,10 @@
 #include "engine/common/base/redactor.h"
 #include "engine/node/app_protocols/envelope/envelope.h"
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/payload/payload.h"
 #include "engine/node/app_protocols/serf/coordinate.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/wire/message_codec.h"
+#include "engine/payload/payload.h"
 
 namespace swimscope::session {
 

@@ -4,8 +4,8 @@
 #include <cmath>
 #include <numeric>
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 
 namespace swimscope::app_protocols {
 

@@ -2,9 +2,9 @@
 
 #include <chrono>
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/tags.h"
 

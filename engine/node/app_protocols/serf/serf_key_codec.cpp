@@ -1,6 +1,6 @@
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
 
-#include "engine/node/app_protocols/serf/msgpack.h"
+#include "engine/common/msgpack/unpacker.h"
 
 namespace swimscope::app_protocols {
 

@@ -1,7 +1,7 @@
 #include "engine/node/app_protocols/serf/serf_query.h"
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 #include "engine/node/app_protocols/serf/serf_address_lookup.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/serf/serf_key_codec.h"

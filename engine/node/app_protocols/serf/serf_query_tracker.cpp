@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/message_kind.h"
-#include "engine/node/app_protocols/serf/msgpack.h"
 
 namespace swimscope::app_protocols {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "engine/common/base/result.h"
-#include "engine/node/app_protocols/payload/payload_source.h"
+#include "engine/payload/payload_source.h"
 
 namespace swimscope::cli {
 

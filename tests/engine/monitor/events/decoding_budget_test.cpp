@@ -7,7 +7,7 @@
 #include "engine/monitor/events/payload_decoder.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/payload/payload_codec.h"
+#include "engine/payload/payload_codec.h"
 #include "engine/products/products.h"
 #include "tests/support/alertmanager_state.h"
 

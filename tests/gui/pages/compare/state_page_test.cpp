@@ -9,7 +9,7 @@
 #include <QTableView>
 
 #include "engine/monitor/diagnosis/analyzer.h"
-#include "engine/node/app_protocols/payload/comparison.h"
+#include "engine/payload/comparison.h"
 #include "engine/products/products.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"

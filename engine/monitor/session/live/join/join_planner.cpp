@@ -12,8 +12,8 @@
 #include "engine/node/app_protocols/address_tags.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/node/app_protocols/payload/payload.h"
 #include "engine/node/wire/limits.h"
+#include "engine/payload/payload.h"
 #include "engine/products/products.h"
 
 namespace swimscope::session {

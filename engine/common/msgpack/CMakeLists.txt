@@ -1,0 +1,1 @@
+swimscope_add_layer(msgpack LINKS swimscope_base)

@@ -1,0 +1,194 @@
+#include "engine/payload/go_time.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <cstdlib>
+
+namespace swimscope::app_protocols {
+
+namespace {
+
+/// Go counts seconds from the year 1.
+constexpr std::uint64_t kUnixEpochInGoSeconds = 62'135'596'800;
+constexpr std::uint64_t kUnixSecondsIn2200 = 7'258'118'400;
+constexpr int kMaxZoneMinutes = 18 * 60;
+/// The zone with which Go marks UTC.
+constexpr int kGoUtcZone = -1;
+constexpr int kTimestampSecondsBits = 34;
+
+std::uint64_t readBigEndian(base::BytesView bytes) {
+    std::uint64_t number = 0;
+    for (const std::uint8_t byte : bytes) {
+        number = number << 8 | byte;
+    }
+    return number;
+}
+
+std::string padDigits(std::int64_t number, std::size_t width) {
+    const std::string digits = std::to_string(number);
+    return std::string(width - digits.size(), '0') + digits;
+}
+
+std::optional<std::string> formatUnixTime(std::uint64_t seconds, std::uint64_t nanoseconds,
+                                          int zone) {
+    const int zoneMinutes = zone == kGoUtcZone ? 0 : zone;
+    if (seconds >= kUnixSecondsIn2200 || nanoseconds > 999'999'999 ||
+        std::abs(zoneMinutes) > kMaxZoneMinutes) {
+        return std::nullopt;
+    }
+    const std::chrono::sys_seconds local{std::chrono::seconds(seconds) +
+                                         std::chrono::minutes(zoneMinutes)};
+    const auto midnight = std::chrono::floor<std::chrono::days>(local);
+    const std::chrono::year_month_day date(midnight);
+    const std::chrono::hh_mm_ss time(local - midnight);
+    std::string text =
+        padDigits(int{date.year()}, 4) + '-' + padDigits(unsigned{date.month()}, 2) + '-' +
+        padDigits(unsigned{date.day()}, 2) + 'T' + padDigits(time.hours().count(), 2) + ':' +
+        padDigits(time.minutes().count(), 2) + ':' + padDigits(time.seconds().count(), 2);
+    if (nanoseconds > 0) {
+        text += '.' + padDigits(static_cast<std::int64_t>(nanoseconds), 9);
+        text.erase(text.find_last_not_of('0') + 1);
+    }
+    if (zone == kGoUtcZone) {
+        return text + 'Z';
+    }
+    return text + (zoneMinutes < 0 ? '-' : '+') + padDigits(std::abs(zoneMinutes) / 60, 2) + ':' +
+           padDigits(std::abs(zoneMinutes) % 60, 2);
+}
+
+void appendTimeField(base::Bytes& out, std::int64_t number, int width) {
+    for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
+        out.push_back(static_cast<std::uint8_t>(number >> shift));
+    }
+}
+
+struct ParsedTime {
+    std::int64_t unixSeconds = 0;
+    std::int64_t nanoseconds = 0;
+    int zone = kGoUtcZone;
+};
+
+/// Returns true if `text` equals `pattern`, in which 0 stands for any digit.
+bool matchesDigitPattern(std::string_view text, std::string_view pattern) {
+    return std::ranges::equal(text, pattern, [](char letter, char expected) {
+        return expected == '0' ? letter >= '0' && letter <= '9' : letter == expected;
+    });
+}
+
+int readTimeDigits(std::string_view digits) {
+    int number = 0;
+    for (const char digit : digits) {
+        number = 10 * number + (digit - '0');
+    }
+    return number;
+}
+
+std::optional<int> parseTimeZone(std::string_view text) {
+    if (text == "Z") {
+        return kGoUtcZone;
+    }
+    if (!matchesDigitPattern(text, "+00:00") && !matchesDigitPattern(text, "-00:00")) {
+        return std::nullopt;
+    }
+    const int minutes = readTimeDigits(text.substr(4));
+    const int distance = 60 * readTimeDigits(text.substr(1, 2)) + minutes;
+    const int zone = text.front() == '-' ? -distance : distance;
+    if (minutes > 59 || distance > kMaxZoneMinutes || zone == kGoUtcZone) {
+        return std::nullopt;
+    }
+    return zone;
+}
+
+std::optional<ParsedTime> parseRfc3339(std::string_view text) {
+    constexpr std::string_view kPattern = "0000-00-00T00:00:00";
+    constexpr std::size_t kFractionDigits = 9;
+    if (!matchesDigitPattern(text.substr(0, kPattern.size()), kPattern)) {
+        return std::nullopt;
+    }
+    const auto field = [text](std::size_t offset) {
+        return readTimeDigits(text.substr(offset, 2));
+    };
+    const std::chrono::year_month_day date =
+        std::chrono::year(readTimeDigits(text.substr(0, 4))) / field(5) / field(8);
+    std::string_view rest = text.substr(kPattern.size());
+    std::string fraction;
+    if (rest.starts_with('.')) {
+        fraction = rest.substr(1, rest.find_first_not_of("0123456789", 1) - 1);
+        rest.remove_prefix(1 + fraction.size());
+    }
+    const std::optional<int> zone = parseTimeZone(rest);
+    const bool isTimeOfDay = field(11) <= 23 && field(14) <= 59 && field(17) <= 59;
+    const bool isValid = date.ok() && isTimeOfDay && fraction.size() <= kFractionDigits;
+    if (!zone || !isValid) {
+        return std::nullopt;
+    }
+    fraction.resize(kFractionDigits, '0');
+    const std::chrono::sys_seconds time =
+        std::chrono::sys_days(date) + std::chrono::seconds(field(17)) +
+        std::chrono::minutes(60 * field(11) + field(14) - (*zone == kGoUtcZone ? 0 : *zone));
+    return ParsedTime{time.time_since_epoch().count(), readTimeDigits(fraction), *zone};
+}
+
+}  // namespace
+
+/// The bytes are the version 1, the seconds, the nanoseconds and the zone in minutes.
+std::optional<std::string> formatGoTime(base::BytesView bytes) {
+    if (bytes.size() != 15 || bytes.front() != 1) {
+        return std::nullopt;
+    }
+    const std::uint64_t seconds = readBigEndian(bytes.subspan(1, 8));
+    const std::uint64_t nanoseconds = readBigEndian(bytes.subspan(9, 4));
+    const int zone = static_cast<std::int16_t>(readBigEndian(bytes.subspan(13, 2)));
+    if (seconds == 0 && nanoseconds == 0 && zone == kGoUtcZone) {
+        return "0001-01-01T00:00:00Z";
+    }
+    return formatUnixTime(seconds - kUnixEpochInGoSeconds, nanoseconds, zone);
+}
+
+std::optional<base::Bytes> encodeGoTime(std::string_view text) {
+    const std::optional<ParsedTime> time = parseRfc3339(text);
+    if (!time) {
+        return std::nullopt;
+    }
+    base::Bytes bytes{1};
+    appendTimeField(bytes, time->unixSeconds + std::int64_t{kUnixEpochInGoSeconds}, 8);
+    appendTimeField(bytes, time->nanoseconds, 4);
+    appendTimeField(bytes, time->zone, 2);
+    return bytes;
+}
+
+std::optional<std::string> formatTimestamp(base::BytesView bytes) {
+    if (bytes.size() == 4 || bytes.size() == 8) {
+        const std::uint64_t bits = readBigEndian(bytes);
+        return formatUnixTime(bits % (std::uint64_t{1} << kTimestampSecondsBits),
+                              bits >> kTimestampSecondsBits, kGoUtcZone);
+    }
+    if (bytes.size() == 12) {
+        return formatUnixTime(readBigEndian(bytes.subspan(4)), readBigEndian(bytes.first(4)),
+                              kGoUtcZone);
+    }
+    return std::nullopt;
+}
+
+std::optional<base::Bytes> encodeTimestamp(std::string_view text) {
+    const std::optional<ParsedTime> time = parseRfc3339(text);
+    if (!time) {
+        return std::nullopt;
+    }
+    base::Bytes bytes;
+    if (time->unixSeconds >> kTimestampSecondsBits != 0) {
+        appendTimeField(bytes, time->nanoseconds, 4);
+        appendTimeField(bytes, time->unixSeconds, 8);
+    } else {
+        const std::int64_t bits = time->nanoseconds << kTimestampSecondsBits | time->unixSeconds;
+        appendTimeField(bytes, bits, bits >> 32 == 0 ? 4 : 8);
+    }
+    return bytes;
+}
+
+base::Phrase describeTimeSyntax() {
+    return base::phrase("a time such as \"2027-01-04T09:30:00Z\"");
+}
+
+}  // namespace swimscope::app_protocols

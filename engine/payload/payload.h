@@ -1,0 +1,88 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/common/base/bytes.h"
+#include "engine/common/base/phrase.h"
+#include "engine/common/json/json.h"
+#include "engine/payload/notation.h"
+
+/// The decoder for all bytes that an application defines: messages, metadata, ack payloads and
+/// state. It needs no schema. All functions accept untrusted input and are thread-safe.
+namespace swimscope::app_protocols {
+
+struct DecodedPayload {
+    enum class Format : std::uint8_t {
+        Binary,
+        Text,
+        Json,
+        Msgpack,
+        Protobuf,
+        Gob,
+        /// A message with gossip keys, which must not be displayed; see containsKeys().
+        Keys,
+    };
+    Format format = Format::Binary;
+    /// The first byte, if `format` applies only to the rest.
+    std::optional<std::uint8_t> typeByte{};
+    /// An object or array if isStructured(). protobuf_json.h and gob_json.h have the notations.
+    json::Value value{};
+    /// The name of a product's message type, which replaces that of `format`.
+    std::string productFormat{};
+    /// True if a Binary payload appears to be gob that lacks its type definitions.
+    bool isUntypedGob = false;
+
+    bool isStructured() const {
+        return value.type == json::Type::Object || value.type == json::Type::Array;
+    }
+    /// Returns true if unrelated bytes can match the format by chance.
+    bool isGuess() const {
+        return productFormat.empty() && (typeByte || format == Format::Protobuf);
+    }
+    /// Returns a name such as "msgpack" or "type 1 + JSON (guess)".
+    base::Phrase describeFormat() const;
+};
+
+/// Returns the first of these formats that consumes the whole payload:
+///
+///  1. JSON, also after a type byte
+///  2. Printable text, which therefore wins over every binary format
+///  3. msgpack, also after a type byte
+///  4. gob, also after a type byte
+///  5. protobuf
+///  6. Printable text or protobuf after a type byte
+///
+/// Only maps and arrays count as JSON or msgpack. A payload above kMaxDecodedBytes is Text or
+/// Binary.
+DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form = PayloadForm::Outer);
+/// Like decodePayload(), but the value is the tree of payload_tree.h, which is displayed, edited
+/// and compared.
+DecodedPayload decodePayloadTree(base::BytesView bytes);
+/// Returns the trees of all formats that consume the whole payload, in the order of detection.
+std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes);
+
+/// Returns text from which readPayloadSource() restores the format, the type byte and all values
+/// with their types, such as `type(1,msgpack({…}))`. Plain JSON and plain text have no call. The
+/// result is empty for Format::Keys.
+std::string toSelfContainedText(base::BytesView bytes, json::Layout layout = json::Layout::Compact);
+
+/// Returns true if `bytes` or one of its fields contains a known gossip key.
+bool containsKnownKeyInFields(base::BytesView bytes);
+
+/// Returns one line with about `maxChars` characters of the content: text, compact JSON, or hex
+/// with ASCII. The name of a binary format comes last, so that a narrow column shows the content.
+base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
+
+/// Like previewPayload(), but shows the tree and the type byte, as in `type(1,{…}) · msgpack
+/// (guess)`. readPayloadSource() accepts such a line.
+base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars);
+
+/// Returns previewPayload() of a node's metadata, or an empty line if `meta` only encodes an empty
+/// set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars);
+
+}  // namespace swimscope::app_protocols
