@@ -18,7 +18,7 @@ if(SWIMSCOPE_PROGRAMS)
   endif()
 endif()
 
-# Layers in dependency order. The first group forms the public library. LAYERS in
+# Layers in dependency order. The first group forms the public library. DEPENDENCIES in
 # tests/lint/rules.py lists what each layer may include.
 set(folders common/platform common/base common/msgpack common/io common/net node/wire node/swim
   node/library)

@@ -8,7 +8,7 @@
 #include "engine/payload/json_scalars.h"
 #include "engine/payload/payload_codec.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -190,4 +190,4 @@ std::optional<std::string> narrowWideText(std::string_view bytes) {
     return text;
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -8,7 +8,7 @@
 /// Recognizes the calls of the notation in spellings and encodings that its parser rejects, so that
 /// such text can be refused. Nothing is ever encoded from these results. All functions accept
 /// untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 struct TypedCall {
     /// The correct spelling, such as "msgpack".
@@ -30,4 +30,4 @@ std::optional<TypedCall> findTypedCall(std::string_view text);
 /// The result is inexact for characters above U+FFFF, which no call has.
 std::optional<std::string> narrowWideText(std::string_view bytes);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

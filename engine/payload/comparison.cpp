@@ -12,7 +12,7 @@
 #include "engine/common/base/checksum.h"
 #include "engine/payload/payload_tree.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -181,7 +181,7 @@ HashedValue hashPayload(const DecodedPayload& payload) {
 std::uint32_t digestPayload(base::BytesView bytes, std::uint64_t HashedValue::* hash) {
     const DecodedPayload payload = decodeComparedTree(bytes);
     if (!payload.isStructured()) {
-        return wire::crc32(bytes);
+        return base::crc32(bytes);
     }
     const std::uint64_t type = payload.typeByte ? 1u + *payload.typeByte : 0u;
     return static_cast<std::uint32_t>(combineHashes(type, hashPayload(payload).*hash));
@@ -628,4 +628,4 @@ std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::B
     return DifferenceLister(maxBytes).list(firstPayload, secondPayload);
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -20,7 +20,7 @@
 ///  - Protobuf sends a map as a repeated message with the key in field 1 and the value in field 2.
 ///    A repeated field is a map if it has exactly that form, with unique keys.
 ///  - The encoding does not count: spacing, escapes, the width of an integer, or 1.0 for 1.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns the same number for equal payloads, and the CRC-32 for one that is not structured.
 /// Digests from different versions of Swimscope are not comparable.
@@ -52,4 +52,4 @@ std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::B
 /// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
 std::string normalizeNumber(std::string_view literal);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -4,7 +4,7 @@
 #include "engine/common/base/phrase.h"
 #include "engine/common/json/json.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// The result of converting a JSON value to a binary format.
 struct EncodedValue {
@@ -17,4 +17,4 @@ struct EncodedValue {
     base::Phrase warning{};
 };
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

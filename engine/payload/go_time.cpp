@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -16,14 +16,6 @@ constexpr int kMaxZoneMinutes = 18 * 60;
 /// The zone with which Go marks UTC.
 constexpr int kGoUtcZone = -1;
 constexpr int kTimestampSecondsBits = 34;
-
-std::uint64_t readBigEndian(base::BytesView bytes) {
-    std::uint64_t number = 0;
-    for (const std::uint8_t byte : bytes) {
-        number = number << 8 | byte;
-    }
-    return number;
-}
 
 std::string padDigits(std::int64_t number, std::size_t width) {
     const std::string digits = std::to_string(number);
@@ -58,9 +50,7 @@ std::optional<std::string> formatUnixTime(std::uint64_t seconds, std::uint64_t n
 }
 
 void appendTimeField(base::Bytes& out, std::int64_t number, int width) {
-    for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
-        out.push_back(static_cast<std::uint8_t>(number >> shift));
-    }
+    base::appendBigEndian(out, static_cast<std::uint64_t>(number), width);
 }
 
 struct ParsedTime {
@@ -137,9 +127,9 @@ std::optional<std::string> formatGoTime(base::BytesView bytes) {
     if (bytes.size() != 15 || bytes.front() != 1) {
         return std::nullopt;
     }
-    const std::uint64_t seconds = readBigEndian(bytes.subspan(1, 8));
-    const std::uint64_t nanoseconds = readBigEndian(bytes.subspan(9, 4));
-    const int zone = static_cast<std::int16_t>(readBigEndian(bytes.subspan(13, 2)));
+    const std::uint64_t seconds = base::readBigEndian(bytes.subspan(1, 8));
+    const std::uint64_t nanoseconds = base::readBigEndian(bytes.subspan(9, 4));
+    const int zone = static_cast<std::int16_t>(base::readBigEndian(bytes.subspan(13, 2)));
     if (seconds == 0 && nanoseconds == 0 && zone == kGoUtcZone) {
         return "0001-01-01T00:00:00Z";
     }
@@ -160,13 +150,13 @@ std::optional<base::Bytes> encodeGoTime(std::string_view text) {
 
 std::optional<std::string> formatTimestamp(base::BytesView bytes) {
     if (bytes.size() == 4 || bytes.size() == 8) {
-        const std::uint64_t bits = readBigEndian(bytes);
+        const std::uint64_t bits = base::readBigEndian(bytes);
         return formatUnixTime(bits % (std::uint64_t{1} << kTimestampSecondsBits),
                               bits >> kTimestampSecondsBits, kGoUtcZone);
     }
     if (bytes.size() == 12) {
-        return formatUnixTime(readBigEndian(bytes.subspan(4)), readBigEndian(bytes.first(4)),
-                              kGoUtcZone);
+        return formatUnixTime(base::readBigEndian(bytes.subspan(4)),
+                              base::readBigEndian(bytes.first(4)), kGoUtcZone);
     }
     return std::nullopt;
 }
@@ -191,4 +181,4 @@ base::Phrase describeTimeSyntax() {
     return base::phrase("a time such as \"2027-01-04T09:30:00Z\"");
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -9,7 +9,7 @@
 
 /// Converts between binary times and RFC 3339. Each conversion returns nullopt for invalid input.
 /// Only the years 1970 to 2199 and Go's zero time are formatted. Callable from any thread.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// The bytes are those of Go's Time.MarshalBinary(), which distinguishes "Z" from "+00:00".
 std::optional<std::string> formatGoTime(base::BytesView bytes);
@@ -22,4 +22,4 @@ std::optional<base::Bytes> encodeTimestamp(std::string_view text);
 /// Returns what the encoders expect, for an error.
 base::Phrase describeTimeSyntax();
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "engine/common/base/redactor.h"
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/json_scalars.h"
+#include "engine/payload/limits.h"
 
 // The documentation of the package encoding/gob specifies the format. In summary:
 //
@@ -26,7 +26,7 @@
 //
 // GobReader collects the definitions in a GobSchema while it decodes. GobWriter encodes with the
 // schema of a sample and copies its definitions unchanged, because JSON cannot express Go's types.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -763,9 +763,9 @@ private:
         }
         if (!remaining.empty()) {
             m_lastValue = remaining.begin()->second;
-            return base::Error{base::phrase(
-                "Invalid key \"{0}\": expected a field of the sample",
-                base::printable(remaining.begin()->first.substr(0, kMaxDisplayedText)))};
+            return base::Error{
+                base::phrase("Invalid key \"{0}\": expected a field of the sample",
+                             base::printable(remaining.begin()->first.substr(0, kMaxQuotedName)))};
         }
         appendGobUint(out, 0);
         return {};
@@ -876,4 +876,4 @@ EncodedValue encodeGob(const json::Value& value, base::BytesView sample, Payload
     return {std::move(out)};
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -16,7 +16,7 @@
 ///  - An interface is {"type": "main.Put", "value": ...}, and a complex number is [real,
 ///  imaginary].
 ///  - A stream with several values is an array of them.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns nullopt unless `bytes` is a whole stream that defines its types. Also returns nullopt if
 /// the stream exceeds kMaxDecodedBytes, or if the result would exceed findDecodingBudget().
@@ -34,4 +34,4 @@ bool isGobWithoutTypes(base::BytesView bytes);
 /// have only the types that occur in `sample`.
 EncodedValue encodeGob(const json::Value& value, base::BytesView sample, PayloadForm form);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

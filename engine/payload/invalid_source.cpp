@@ -2,7 +2,7 @@
 
 #include <string>
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 bool hasNotationFragments(const PayloadSource& source) {
     const bool hasCall = source.text.contains("(\"");
@@ -11,4 +11,4 @@ bool hasNotationFragments(const PayloadSource& source) {
     return hasCall || (wasDecoded && hasContainer);
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -2,7 +2,7 @@
 
 #include "engine/payload/payload_source.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns true if the text of `source`, which encodePayload() rejects, appears to be in the
 /// notation of notation.h. A peer would not understand such text if it were sent literally.
@@ -12,4 +12,4 @@ namespace swimscope::app_protocols {
 /// a call with a string argument, or a container that remains from a decoded payload.
 bool hasNotationFragments(const PayloadSource& source);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

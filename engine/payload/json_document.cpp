@@ -4,9 +4,9 @@
 #include <string>
 #include <utility>
 
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -178,4 +178,4 @@ EncodedValue encodeJsonDocument(const json::Value& value, base::BytesView sample
     return {base::toBytes(JsonDocumentWriter(text, !parsed.hasCalls).writeDocument(value, parsed))};
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -6,7 +6,7 @@
 #include "engine/payload/notation.h"
 
 /// JSON as a payload format. All functions accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns nullopt unless `bytes` is one object or array.
 std::optional<json::Value> decodeJsonDocument(base::BytesView bytes, PayloadForm form);
@@ -19,4 +19,4 @@ bool hasByteBeforeJson(base::BytesView bytes);
 /// `value` itself. Without a sample, the result is compact.
 EncodedValue encodeJsonDocument(const json::Value& value, base::BytesView sample, PayloadForm form);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -6,9 +6,9 @@
 #include <limits>
 #include <string>
 
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -78,7 +78,7 @@ void appendUtf8(std::string& out, std::uint32_t code) {
 
 base::Error makeValueError(std::string_view field, const base::Phrase& expected) {
     return {base::phrase("Invalid value of \"{0}\": expected {1}",
-                         base::printable(field.substr(0, kMaxDisplayedText)), expected)};
+                         base::printable(field.substr(0, kMaxQuotedName)), expected)};
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -9,7 +9,7 @@
 #include "engine/common/json/json.h"
 
 /// The JSON notation of the scalars of binary formats. All functions are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns the shortest number that restores `number`, always with a fraction or an exponent.
 /// JSON lacks the other values, which become the strings "NaN", "Infinity" and "-Infinity".
@@ -27,4 +27,4 @@ void appendUtf8(std::string& out, std::uint32_t code);
 /// Returns the error for a value of the field `field` that is not `expected`.
 base::Error makeValueError(std::string_view field, const base::Phrase& expected);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

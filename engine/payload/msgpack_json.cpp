@@ -10,11 +10,12 @@
 #include "engine/common/json/json.h"
 #include "engine/common/msgpack/scanner.h"
 #include "engine/common/msgpack/unpacker.h"
-#include "engine/node/app_protocols/limits.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/payload/go_time.h"
 #include "engine/payload/json_scalars.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -75,8 +76,8 @@ bool hasLengthMarker(std::uint8_t first, std::uint8_t shortestMarker) {
 }
 
 bool isWholeMsgpackValue(base::BytesView bytes) {
-    wire::MsgpackScanner scanner;
-    return scanner.advance(bytes) == wire::MsgpackScanner::State::Done &&
+    msgpack::Scanner scanner;
+    return scanner.advance(bytes) == msgpack::Scanner::State::Done &&
            scanner.length() == bytes.size();
 }
 
@@ -84,7 +85,7 @@ bool isWholeMsgpackValue(base::BytesView bytes) {
 template <typename Scalar>
 Scalar unpackScalar(base::BytesView bytes) {
     Scalar scalar{};
-    Unpacker(bytes).read(scalar);
+    msgpack::Unpacker(bytes).read(scalar);
     return scalar;
 }
 
@@ -172,7 +173,7 @@ json::Value convertMsgpackScalar(base::BytesView bytes, PayloadForm form) {
     }
 }
 
-/// Converts a value that MsgpackScanner has accepted, which limits the depth of the recursion.
+/// Converts a value that msgpack::Scanner has accepted, which limits the depth of the recursion.
 class MsgpackConverter {
 public:
     MsgpackConverter(base::BytesView bytes, PayloadForm form)
@@ -194,12 +195,12 @@ private:
     bool isAtContainer() const { return isMsgpackContainer(msgpackTypeOf(m_bytes[offset()])); }
 
     bool readContainer(json::Value& container, ValueSpan* span) {
-        wire::MsgpackReader::StructForm form{};
+        msgpack::Reader::StructForm form{};
         std::uint32_t count = 0;
         if (!m_reader.readStruct(form, count)) {
             return false;
         }
-        const bool isMap = form == wire::MsgpackReader::StructForm::Map;
+        const bool isMap = form == msgpack::Reader::StructForm::Map;
         container.type = isMap ? json::Type::Object : json::Type::Array;
         // The scanner has found that many values in the input.
         container.children.resize(count);
@@ -238,7 +239,7 @@ private:
     }
 
     const base::BytesView m_bytes;
-    wire::MsgpackReader m_reader;
+    msgpack::Reader m_reader;
     const PayloadForm m_form;
 };
 
@@ -259,7 +260,7 @@ std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm for
 /// is valid. `replaced` is the encoding of the value in the same place of the sample, or empty.
 class MsgpackScalarWriter {
 public:
-    explicit MsgpackScalarWriter(base::Bytes& out) : m_out(out), m_packer(out) {}
+    explicit MsgpackScalarWriter(base::Bytes& out) : m_out(out), m_writer(out) {}
 
     base::Phrase writeTyped(const json::Value& value, base::BytesView replaced) {
         if (value.type == json::Type::Call) {
@@ -271,9 +272,9 @@ public:
         if (value.type == json::Type::String) {
             writeString(base::asBytes(value.text), replaced);
         } else if (value.type == json::Type::Bool) {
-            m_packer.writeBool(value.text == "true");
+            m_writer.writeBool(value.text == "true");
         } else {
-            m_packer.writeNil();
+            m_writer.writeNil();
         }
         return {};
     }
@@ -365,9 +366,9 @@ private:
 
     base::Phrase writeInteger(const json::Value& value) {
         if (const std::optional<std::int64_t> integer = value.toInteger()) {
-            m_packer.writeInt(*integer);
+            m_writer.writeInt(*integer);
         } else if (const std::optional<std::uint64_t> large = readUnsignedValue(value)) {
-            m_packer.writeUint(*large);
+            m_writer.writeUint(*large);
         } else {
             return base::phrase("an integer of at most 64 bits");
         }
@@ -380,9 +381,9 @@ private:
             return describeNumber("int64");
         }
         if (*number > kMaxFixint) {
-            m_packer.writeSignedForm(*number);
+            m_writer.writeSignedForm(*number);
         } else {
-            m_packer.writeInt(*number);
+            m_writer.writeInt(*number);
         }
         return {};
     }
@@ -393,9 +394,9 @@ private:
             return describeNumber("uint64");
         }
         if (*number > kMaxFixint) {
-            m_packer.writeUint(*number);
+            m_writer.writeUint(*number);
         } else {
-            appendHeader(kUint8Marker, *number, 1);
+            m_writer.writeMarked(kUint8Marker, *number, 1);
         }
         return {};
     }
@@ -410,7 +411,8 @@ private:
         if (std::isfinite(*number)) {
             number = std::clamp<double>(*number, -FLT_MAX, FLT_MAX);
         }
-        appendHeader(kFloat32Marker, std::bit_cast<std::uint32_t>(static_cast<float>(*number)), 4);
+        m_writer.writeMarked(kFloat32Marker,
+                             std::bit_cast<std::uint32_t>(static_cast<float>(*number)), 4);
         return {};
     }
 
@@ -419,7 +421,7 @@ private:
         if (!number) {
             return describeNumber("float64");
         }
-        m_packer.writeDouble(*number);
+        m_writer.writeDouble(*number);
         return {};
     }
 
@@ -428,7 +430,7 @@ private:
             appendLength(kStr8Marker, replaced.front(), bytes.size());
             append(bytes);
         } else {
-            m_packer.writeBytes(bytes);
+            m_writer.writeBytes(bytes);
         }
     }
 
@@ -454,20 +456,13 @@ private:
     void appendLength(std::uint8_t shortestMarker, std::uint8_t marker, std::size_t length) {
         const int needed = int{length > UINT8_MAX} + int{length > UINT16_MAX};
         const int step = std::max(marker - shortestMarker, needed);
-        appendHeader(static_cast<std::uint8_t>(shortestMarker + step), length, 1 << step);
-    }
-
-    void appendHeader(std::uint8_t marker, std::uint64_t number, int width) {
-        m_out.push_back(marker);
-        for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
-            m_out.push_back(static_cast<std::uint8_t>(number >> shift));
-        }
+        m_writer.writeMarked(static_cast<std::uint8_t>(shortestMarker + step), length, 1 << step);
     }
 
     void append(base::BytesView bytes) { m_out.insert(m_out.end(), bytes.begin(), bytes.end()); }
 
     base::Bytes& m_out;
-    Packer m_packer;
+    msgpack::Writer m_writer;
 };
 
 /// Walks an edited tree along with the tree of the sample.
@@ -513,9 +508,9 @@ private:
         if (value.type == original.type && count > 0 && count == span.children.size()) {
             append(slice(span.begin, span.children.front().keyBegin));
         } else if (isMap) {
-            Packer(m_result.bytes).writeMapHeader(count);
+            msgpack::Writer(m_result.bytes).writeMapHeader(count);
         } else {
-            Packer(m_result.bytes).writeArrayHeader(count);
+            msgpack::Writer(m_result.bytes).writeArrayHeader(count);
         }
         const std::vector<ChildOrigin> origins = matchChildren(value, original);
         for (std::size_t i = 0; i < count; ++i) {
@@ -589,4 +584,4 @@ EncodedValue encodeMsgpack(const json::Value& value, base::BytesView sample, Pay
     return MsgpackEncoder(sample, form).encode(value);
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

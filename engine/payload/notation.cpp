@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/json_scalars.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -447,4 +447,4 @@ std::vector<ChildOrigin> matchChildren(const json::Value& edited, const json::Va
     return edited.type == json::Type::Object ? matcher.matchMembers() : matcher.matchElements();
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -12,7 +12,7 @@
 /// Parses the text of a payload's tree, which json::write() prints. The notation is JSON with calls
 /// such as `bytes(msgpack({…}))`, keys that are not strings, and the escape \xNN. It is specified
 /// in docs/reference/payloads.md. All functions accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 inline constexpr std::string_view kBase64Call = "base64";
 inline constexpr std::string_view kUnpaddedBase64Call = "unpaddedBase64";
@@ -76,4 +76,4 @@ struct ChildOrigin {
 /// and the remaining ones by order. Nothing matches if the two values have different types.
 std::vector<ChildOrigin> matchChildren(const json::Value& edited, const json::Value& original);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

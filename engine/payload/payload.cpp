@@ -3,15 +3,13 @@
 #include <algorithm>
 
 #include "engine/common/base/redactor.h"
-#include "engine/node/app_protocols/app_protocol.h"
-#include "engine/node/app_protocols/json_marker.h"
-#include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/payload/gob_json.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/payload/json_document.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload_tree.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -333,11 +331,4 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
     return base::phrase("{0} · {1}", formatLine(content, maxChars), decoded.describeFormat());
 }
 
-base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars) {
-    if (isBareJsonMarker(base::asText(meta))) {
-        return {};
-    }
-    return previewPayload(displayableMeta(meta), maxChars);
-}
-
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

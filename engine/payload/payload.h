@@ -13,7 +13,7 @@
 
 /// The decoder for all bytes that an application defines: messages, metadata, ack payloads and
 /// state. It needs no schema. All functions accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 struct DecodedPayload {
     enum class Format : std::uint8_t {
@@ -81,8 +81,4 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars);
 /// (guess)`. readPayloadSource() accepts such a line.
 base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars);
 
-/// Returns previewPayload() of a node's metadata, or an empty line if `meta` only encodes an empty
-/// set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.
-base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars);
-
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -10,7 +10,7 @@
 #include "engine/payload/msgpack_json.h"
 #include "engine/payload/protobuf_json.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -83,4 +83,4 @@ const PayloadCodec* findPayloadCodec(DecodedPayload::Format format) {
     return codec == std::end(kPayloadCodecs) ? nullptr : codec;
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

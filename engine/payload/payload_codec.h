@@ -11,7 +11,7 @@
 
 /// The table of payload formats, from which payload.h detects a format and payload_source.h
 /// converts it. All functions accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// How a format carries bytes in a field.
 enum class BinaryFields : std::uint8_t {
@@ -49,4 +49,4 @@ const PayloadCodec& findPayloadCodec(PayloadSource::Syntax syntax);
 const PayloadCodec* findPayloadCodec(std::string_view id);
 const PayloadCodec* findPayloadCodec(DecodedPayload::Format format);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

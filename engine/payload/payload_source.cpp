@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/call_spelling.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload_tree.h"
 #include "engine/payload/protobuf_json.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -604,4 +604,4 @@ PayloadSource indentSource(PayloadSource source) {
                                                                                  : source;
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

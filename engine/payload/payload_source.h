@@ -13,7 +13,7 @@
 
 /// Converts between a payload and the text that a user edits, for the GUI and the CLI. All
 /// functions accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// The editable form of a payload.
 struct PayloadSource {
@@ -106,4 +106,4 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
 /// typed keeps its layout.
 PayloadSource indentSource(PayloadSource source);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "engine/common/base/redactor.h"
-#include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/payload/go_time.h"
 #include "engine/payload/gob_json.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/payload/json_document.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -417,8 +417,7 @@ private:
                 "The field \"{0}\" had {1} bytes and now has {2}. Update any length or checksum "
                 "that "
                 "depends on it.",
-                base::printable(place.name.substr(0, kMaxDisplayedText)), sample.size(),
-                out.size());
+                base::printable(place.name.substr(0, kMaxQuotedName)), sample.size(), out.size());
         }
         return true;
     }
@@ -524,4 +523,4 @@ bool containsKnownKeyInFields(base::BytesView bytes) {
     return searchFieldsForKey(bytes, /*level=*/0);
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

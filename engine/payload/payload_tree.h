@@ -5,7 +5,7 @@
 /// The tree of a payload is its typed form, in which the content of each binary field is decoded
 /// too, as in `bytes(msgpack({…}))`. These functions convert between the two for every format. They
 /// accept untrusted input and are thread-safe.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns the tree of `body`, for which `codec` has decoded the typed form `typed`. All levels
 /// share one findDecodingBudget(). Known gossip keys in binary fields are masked.
@@ -32,4 +32,4 @@ base::Phrase describeKeyMask();
 const json::Value* findEditedKeyMask(const PayloadCodec& codec, const json::Value& tree,
                                      base::BytesView sample);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -11,10 +11,10 @@
 
 #include <google/protobuf/io/coded_stream.h>
 
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/json_scalars.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 namespace {
 
@@ -322,7 +322,7 @@ base::Result<base::Bytes> encodeFieldContent(const FieldKey& key, const json::Va
         return base::Error{
             base::phrase("Invalid type in \"{0}\": expected double, float, fixed64, fixed32, sint, "
                          "bytes, packed or delimited",
-                         base::printable(key.text.substr(0, kMaxDisplayedText)))};
+                         base::printable(key.text.substr(0, kMaxQuotedName)))};
     }
     if (value.type != json::Type::Array) {
         return makeValueError(key.text, base::phrase("an array"));
@@ -371,9 +371,8 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message,
         const std::optional<FieldKey> key = parseFieldKey(field.key);
         if (!key) {
             current = &field;
-            return base::Error{
-                base::phrase("Invalid key \"{0}\": expected a field number",
-                             base::printable(field.key.substr(0, kMaxDisplayedText)))};
+            return base::Error{base::phrase("Invalid key \"{0}\": expected a field number",
+                                            base::printable(field.key.substr(0, kMaxQuotedName)))};
         }
         const bool isRepeated =
             field.type == json::Type::Array && key->type != "packed" && key->type != "delimited";
@@ -483,4 +482,4 @@ std::vector<json::Value> listProtobufFieldReadings(base::BytesView bytes) {
     return readings;
 }
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -19,7 +19,7 @@
 ///  - delimited: an array of length-prefixed messages in one field
 ///
 /// A top-level array is a sequence of length-prefixed messages.
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 
 /// Returns a value that encodes to exactly `bytes`, so a wrong guess of a type changes no data. A
 /// fixed-width field is a float if that has an ordinary magnitude.
@@ -34,4 +34,4 @@ EncodedValue encodeProtobuf(const json::Value& value);
 /// Returns the keys and values that encode to `bytes`, which has the repetitions of one field.
 std::vector<json::Value> listProtobufFieldReadings(base::BytesView bytes);
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -4,10 +4,10 @@
 #include <string>
 
 #include "engine/common/base/format.h"
-#include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 
 /// A product converts a protobuf message to JSON by way of msgpack
-/// (app_protocols::msgpackToJson()), so that one JSON writer serves all formats.
+/// (payload::msgpackToJson()), so that one JSON writer serves all formats.
 namespace swimscope::products {
 
 inline std::string formatRecordTime(std::optional<base::WallTime> time) {
@@ -15,15 +15,15 @@ inline std::string formatRecordTime(std::optional<base::WallTime> time) {
 }
 
 /// Writes each record with `pack`, or `raw` if the records could not be decoded.
-void packRecords(app_protocols::Packer& packer, const auto& records, const auto& pack,
+void packRecords(msgpack::Writer& writer, const auto& records, const auto& pack,
                  base::BytesView raw) {
     if (!records) {
-        packer.writeBytes(raw);
+        writer.writeBytes(raw);
         return;
     }
-    packer.writeArrayHeader(records->size());
+    writer.writeArrayHeader(records->size());
     for (const auto& record : *records) {
-        pack(packer, record);
+        pack(writer, record);
     }
 }
 

@@ -50,8 +50,8 @@ QString breakLongLines(const QString& text) {
 
 std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByteArray& payload) {
     // The last difference can exceed the limit, and the count of the others must still fit.
-    const std::optional<app_protocols::PayloadDifferences> differences =
-        app_protocols::listDifferences(toBytesView(base), toBytesView(payload), kMaxShownChars / 2);
+    const std::optional<payload::PayloadDifferences> differences =
+        payload::listDifferences(toBytesView(base), toBytesView(payload), kMaxShownChars / 2);
     if (!differences) {
         return std::nullopt;
     }
@@ -298,7 +298,7 @@ void PayloadView::copyPayload() {
     } else if (m_formats[Text]->isChecked() && isLiteralText(m_payload)) {
         text = m_payload.toStdString();
     } else {
-        text = app_protocols::toSelfContainedText(toBytesView(m_payload));
+        text = payload::toSelfContainedText(toBytesView(m_payload));
     }
     clipboard->setText(m_isShortened ? markAsShortened(text) : QString::fromStdString(text));
 }

@@ -82,6 +82,10 @@ std::string formatAddress(const RawAddress& address) {
 
 namespace swimscope::base {
 
+std::uint32_t crc32(BytesView bytes) {
+    return zigCrc32(Span(bytes));
+}
+
 std::string toBase64(BytesView bytes) {
     std::string text((bytes.size() + 2) / 3 * 4, '\0');
     zigEncodeBase64(Span(bytes), Span(text));
@@ -130,10 +134,6 @@ bool AesGcm::decrypt(const Nonce& nonce, base::BytesView aad, Tag tag,
 /// Simulated nodes use NonceSource::Seeded.
 Nonce generateSecureNonce() {
     failUnsupported("secure nonces");
-}
-
-std::uint32_t crc32(base::BytesView bytes) {
-    return zigCrc32(Span(bytes));
 }
 
 /// Simulated nodes compress only with LZW.

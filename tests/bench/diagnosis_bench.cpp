@@ -9,7 +9,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/monitor/diagnosis/analyzer.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/node/app_protocols/limits.h"
@@ -210,24 +210,24 @@ void AnalyzeSerfRound(benchmark::State& state) {
     for (std::size_t observer = 0; observer < kMembers; ++observer) {
         auto view = std::make_shared<poller::MemberView>(*makeFetchEvent(all, observer, 0).view);
         view->userState = {static_cast<std::uint8_t>(app_protocols::SerfType::PushPull)};
-        app_protocols::Packer packer(view->userState);
+        msgpack::Writer writer(view->userState);
         std::shuffle(order.begin(), order.end(), random);
         const auto writeStatusTimes = [&] {
-            packer.writeMapHeader(order.size());
+            writer.writeMapHeader(order.size());
             for (const std::size_t member : order) {
-                packer.writeString(memberName(member));
-                packer.writeUint(member < kMembers ? member : member + observer);
+                writer.writeString(memberName(member));
+                writer.writeUint(member < kMembers ? member : member + observer);
             }
         };
         const auto writeEvents = [&] {
-            packer.writeArrayHeader(app_protocols::kSeenSlots);
+            writer.writeArrayHeader(app_protocols::kSeenSlots);
             for (std::size_t slot = 0; slot < app_protocols::kSeenSlots; ++slot) {
-                packer.writeNil();
+                writer.writeNil();
             }
         };
-        packer.writeFields(app_protocols::Field{"Events", writeEvents},
-                           app_protocols::Field{"LeftMembers", left},
-                           app_protocols::Field{"StatusLTimes", writeStatusTimes});
+        writer.writeFields(msgpack::Field{"Events", writeEvents},
+                           msgpack::Field{"LeftMembers", left},
+                           msgpack::Field{"StatusLTimes", writeStatusTimes});
         round.emplace_back(poller::FetchSucceeded{std::move(view)});
     }
     diagnosis::Analyzer analyzer{products::all()};

@@ -10,7 +10,7 @@
 namespace {
 
 using namespace swimscope;
-using Syntax = app_protocols::PayloadSource::Syntax;
+using Syntax = payload::PayloadSource::Syntax;
 
 constexpr std::size_t kPreviewChars = 200;
 
@@ -22,11 +22,11 @@ constexpr std::string_view kGobSample =
     "0";
 
 base::Bytes encode(Syntax syntax, std::string text) {
-    app_protocols::PayloadSource source{syntax, std::move(text)};
+    payload::PayloadSource source{syntax, std::move(text)};
     if (syntax == Syntax::Gob) {
         base::fromHex(kGobSample, source.sample);
     }
-    app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    payload::EncodedPayload encoded = payload::encodePayload(source);
     if (!encoded.error.empty()) {
         throw std::runtime_error(encoded.error.english());
     }
@@ -62,15 +62,15 @@ base::Bytes makePayload(Syntax syntax, bool isNested, std::int64_t count) {
 }
 
 void decodeOuterForm(base::BytesView bytes) {
-    benchmark::DoNotOptimize(app_protocols::decodePayload(bytes));
+    benchmark::DoNotOptimize(payload::decodePayload(bytes));
 }
 
 void decodeTree(base::BytesView bytes) {
-    benchmark::DoNotOptimize(app_protocols::decodePayloadTree(bytes));
+    benchmark::DoNotOptimize(payload::decodePayloadTree(bytes));
 }
 
 void formatPreview(base::BytesView bytes) {
-    benchmark::DoNotOptimize(app_protocols::previewPayloadTree(bytes, kPreviewChars));
+    benchmark::DoNotOptimize(payload::previewPayloadTree(bytes, kPreviewChars));
 }
 
 void addBenchmark(const std::string& name, void (*decode)(base::BytesView), Syntax syntax,
@@ -83,7 +83,7 @@ void addBenchmark(const std::string& name, void (*decode)(base::BytesView), Synt
         state.SetBytesProcessed(state.iterations() * std::ssize(payload));
     };
     const std::string path =
-        name + "/" + std::string(app_protocols::syntaxName(syntax)) + (isNested ? "/nested" : "");
+        name + "/" + std::string(payload::syntaxName(syntax)) + (isNested ? "/nested" : "");
     benchmark::RegisterBenchmark(path.c_str(), run)->Arg(3)->Arg(3000);
 }
 

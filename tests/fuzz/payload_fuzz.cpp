@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <string>
 
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 #include "engine/payload/payload_tree.h"
@@ -13,25 +13,24 @@
 namespace swimscope::fuzz {
 namespace {
 
-using app_protocols::EncodedPayload;
-using app_protocols::PayloadSource;
+using payload::EncodedPayload;
+using payload::PayloadSource;
 
 EncodedPayload encodeSource(const PayloadSource& source) {
-    EncodedPayload encoded = app_protocols::encodePayload(source);
+    EncodedPayload encoded = payload::encodePayload(source);
     require(encoded.errorOffset.value_or(0) <= source.text.size());
     touch(encoded.error.english());
     touch(encoded.warning.english());
     if (encoded.error.empty()) {
-        require(app_protocols::encodePayload(app_protocols::indentSource(source)).bytes ==
-                encoded.bytes);
+        require(payload::encodePayload(payload::indentSource(source)).bytes == encoded.bytes);
     }
     return encoded;
 }
 
 /// Returns nullopt if the text is refused.
 std::optional<base::Bytes> encodeTypedText(std::string_view text,
-                                           const app_protocols::SourceOptions& options) {
-    const auto source = app_protocols::readPayloadSource(std::string(text), options);
+                                           const payload::SourceOptions& options) {
+    const auto source = payload::readPayloadSource(std::string(text), options);
     if (!source) {
         return std::nullopt;
     }
@@ -40,23 +39,23 @@ std::optional<base::Bytes> encodeTypedText(std::string_view text,
 }
 
 void showPayload(base::BytesView bytes) {
-    const app_protocols::DecodedPayload outer = app_protocols::decodePayload(bytes);
+    const payload::DecodedPayload outer = payload::decodePayload(bytes);
     if (outer.isStructured()) {
         require(json::parse(json::write(outer.value), /*maxDepth=*/2048).has_value());
     }
-    require(json::write(app_protocols::decodePayloadTree(bytes).value).size() <=
-            app_protocols::findDecodingBudget(bytes.size()));
-    require(app_protocols::previewPayloadTree(bytes, 80).english().find('\n') == std::string::npos);
+    require(json::write(payload::decodePayloadTree(bytes).value).size() <=
+            payload::findDecodingBudget(bytes.size()));
+    require(payload::previewPayloadTree(bytes, 80).english().find('\n') == std::string::npos);
 }
 
 void copyAndSendPayload(const base::Bytes& bytes) {
-    const std::string text = app_protocols::toSelfContainedText(bytes);
+    const std::string text = payload::toSelfContainedText(bytes);
     // Neither a message with gossip keys nor text that appears to be masked can be sent.
-    if (text.empty() || app_protocols::containsKeyMask(text)) {
+    if (text.empty() || payload::containsKeyMask(text)) {
         return;
     }
     require(encodeTypedText(text, {.sample = bytes}) == bytes);
-    const std::string indented = app_protocols::toSelfContainedText(bytes, json::Layout::Indented);
+    const std::string indented = payload::toSelfContainedText(bytes, json::Layout::Indented);
     require(encodeTypedText(indented, {.sample = bytes}) == bytes);
 
     const std::optional<base::Bytes> sent = encodeTypedText(text, {});
@@ -66,7 +65,7 @@ void copyAndSendPayload(const base::Bytes& bytes) {
     }
     // A shorter encoding of the same values can change which formats are guessed.
     if (sent->size() == bytes.size()) {
-        require(app_protocols::toSelfContainedText(*sent) == text);
+        require(payload::toSelfContainedText(*sent) == text);
     }
     require(encodeTypedText(text, {.sample = *sent}) == sent);
 }
@@ -76,13 +75,13 @@ void editPayload(const base::Bytes& bytes) {
     constexpr std::string_view kInsertions[] = {"\"", "\\", "\\x", ")",  "bytes(\"", "base64(\"\")",
                                                 ",",  ":",  "]",   "\n", "1",        "msgpack("};
     constexpr std::size_t kMaxEdits = 8;
-    PayloadSource source = app_protocols::toReadableSource(bytes);
+    PayloadSource source = payload::toReadableSource(bytes);
     require(encodeSource(source).bytes == bytes);
     for (const auto& reading :
-         app_protocols::listPayloadReadings(bytes, source, source.text.size() / 2)) {
+         payload::listPayloadReadings(bytes, source, source.text.size() / 2)) {
         require(encodeSource(reading.source).bytes == bytes);
     }
-    source = app_protocols::indentSource(std::move(source));
+    source = payload::indentSource(std::move(source));
     for (const std::uint8_t byte : base::BytesView(bytes).last(std::min(bytes.size(), kMaxEdits))) {
         PayloadSource edited = source;
         edited.text.replace(source.text.size() * byte / 256, byte % 3,

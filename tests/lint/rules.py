@@ -10,44 +10,43 @@ from source_tree import Violation, find_layer
 from terms import chinese_terms
 from translations import cli_wordings, engine_translations, gui_translations, options_in_messages
 
-# The layers that each engine layer may include, with transitive dependencies.
-LAYERS = {
-    "base": set(),
-    "wire": {"base"},
-    "io": {"base"},
-    "json": {"base"},
-    "swim": {"base", "wire", "io"},
-    "poller": {"base", "wire", "io"},
-    "app_protocols": {"base", "wire", "io", "swim"},
-    "diagnosis": {"base", "wire", "io", "swim", "poller", "app_protocols"},
-    "events": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis"},
-    "recording": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
-    "capture": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis", "events"},
-    "net": {"base", "io"},
-    "sim": {"base", "wire", "io", "swim", "app_protocols"},
-    "logging": {"base"},
-    "session": {"base", "wire", "io", "swim", "poller", "app_protocols", "diagnosis",
-                "events", "capture", "recording", "net", "logging"},
+# The direct dependencies of each engine layer, each of which precedes it.
+DEPENDENCIES = {
+    "platform": "",
+    "base": "platform",
+    "json": "base",
+    "msgpack": "base",
+    "logging": "base",
+    "io": "base",
+    "net": "io",
+    "payload": "json msgpack",
+    "wire": "msgpack",
+    "swim": "wire io",
+    "app_protocols": "swim payload",
+    "library": "swim net",
+    # The examples are separate programs that use only the installed headers.
+    "examples": "",
+    "poller": "wire io",
+    "diagnosis": "poller app_protocols",
+    "products": "diagnosis",
+    "events": "products",
+    "capture": "events",
+    "recording": "events",
+    "session": "capture recording net logging",
+    "sim": "app_protocols",
+    "lab": "sim",
+    "course": "lab",
+    "options": "session",
+    "service": "session",
+    "cli": "options service lab",
 }
-LAYERS["products"] = LAYERS["diagnosis"] | {"diagnosis"}
-LAYERS = {layer: allowed | {"products"} if "diagnosis" in allowed else allowed
-          for layer, allowed in LAYERS.items()}
-LAYERS["lab"] = LAYERS["sim"] | {"sim"}
-LAYERS["options"] = LAYERS["session"] | {"session"}
-LAYERS["course"] = LAYERS["lab"] | {"lab"}
-LAYERS["service"] = LAYERS["session"] | {"session"}
-LAYERS["cli"] = LAYERS["options"] | {"options", "service", "sim", "lab"}
-LAYERS["library"] = {"base", "wire", "io", "swim", "net"}
-LAYERS = {layer: allowed | {"json"} if "app_protocols" in allowed | {layer} else allowed
-          for layer, allowed in LAYERS.items()}
-# Every layer may use the system call wrappers.
-LAYERS = {layer: allowed | {"platform"} for layer, allowed in LAYERS.items()}
-LAYERS["platform"] = set()
-# The examples are separate programs that use only the installed headers.
-LAYERS["examples"] = set()
+# The layers that each engine layer may include.
+LAYERS = {}
+for _layer, _direct in DEPENDENCIES.items():
+    LAYERS[_layer] = set(_direct.split()).union(*(LAYERS[name] for name in _direct.split()))
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocols"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocols", "payload"}
 VALUE_HEADERS = {"engine/node/swim/member.h", "engine/node/swim/event.h", "engine/node/swim/counters.h",
                "engine/monitor/poller/member_view.h", "engine/monitor/poller/event.h",
                "engine/monitor/capture/packet.h", "engine/monitor/capture/packet_description.h",
@@ -73,9 +72,7 @@ FRONT_END_TYPES = {
     "swim": "CommandId Counters DurationStats Member PayloadLimits State Versions".split(),
     "poller": ("CheckEndpoint CheckScope FetchMembers MemberView MemberViewRef PollCluster "
                "PollScope PollerCommand SampleGossip StopPolling UndecodedPart ViewRow").split(),
-    "app_protocols": ("DecodedPayload EncodedPayload MemberRole PayloadDifferences PayloadFormat "
-                      "PayloadReading PayloadSource SourceOptions SerfQuery SerfStatus SerfType Tags UserEvent "
-                      "UserQuery").split(),
+    "app_protocols": "MemberRole PayloadFormat SerfQuery SerfStatus SerfType Tags UserEvent UserQuery".split(),
 }
 PROTOCOL_TYPE = re.compile(rf"\b({'|'.join(FRONT_END_TYPES)})::([A-Z]\w*)")
 INTERNAL_EVENTS = re.compile(
@@ -100,8 +97,8 @@ LIBRARIES = {
     r"ares\.h": {"net"},
     r"snappy\.h": {"wire"},
     r"openssl/": {"base", "wire", "session"},
-    r"(zlib|zconf)\.h": {"wire"},
-    r"google/protobuf/|.*\.pb\.h$": {"app_protocols", "products", "recording", "session"},
+    r"(zlib|zconf)\.h": {"base"},
+    r"google/protobuf/|.*\.pb\.h$": {"payload", "app_protocols", "products", "recording", "session"},
     r"(sqlite3|zstd)\.h": {"recording"},
     r"pcap/": {"capture"},
     r"histedit\.h": {"cli"},
@@ -208,7 +205,7 @@ def layers(tree):
     """An engine source includes only its own layer and the layers below it."""
     for source in tree.engine():
         if source.layer not in LAYERS:
-            yield Violation(source.path, 1, "add the folder to PARTS and to LAYERS")
+            yield Violation(source.path, 1, "add the folder to PARTS and to DEPENDENCIES")
             continue
         allowed = LAYERS[source.layer] | {source.layer, ""}
         for include in source.includes:

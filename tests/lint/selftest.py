@@ -39,7 +39,7 @@ class IncludeRules(RuleTest):
                  ("net/a.cpp", "engine/node/swim/b.h"), ("sim/a.cpp", "engine/common/net/b.h"),
                  ("poller/a.h", "engine/node/swim/b.h"), ("session/a.h", "gui/app/b.h"),
                  ("diagnosis/a.h", "engine/monitor/events/b.h"), ("diagnosis/a.h", "engine/simulator/sim/b.h"),
-                 ("swim/a.h", "engine/unknown/b.h")]
+                 ("swim/a.h", "engine/unknown/b.h"), ("payload/a.h", "engine/node/wire/b.h")]
         for path, target in invalid:
             self.assertViolates(rules.layers, in_engine(path), f'#include "{target}"\n')
 

@@ -18,7 +18,7 @@ std::optional<base::Bytes> call(std::string_view name, const std::vector<base::B
     const base::Bytes& input = arguments[0];
     base::Bytes out;
     if (name == "crc32") {
-        return base::toBytes(std::to_string(wire::crc32(input)));
+        return base::toBytes(std::to_string(base::crc32(input)));
     }
     if (name == "toBase64") {
         return base::toBytes(base::toBase64(input));

@@ -3,7 +3,9 @@
 #include <cstdint>
 #include <optional>
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 
 /// Encoders of Serf messages that Swimscope only receives, and decoders of those that it only
@@ -12,20 +14,22 @@ namespace swimscope::app_protocols {
 
 inline base::Bytes encode(const SerfRelay& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::Relay)};
-    Packer packer(out);
+    msgpack::Writer writer(out);
     const auto writeDestination = [&] {
-        packer.writeFields(Field{"IP", message.destAddr}, Field{"Port", message.destPort},
-                           Field{"Zone", message.zone});
+        writer.writeFields(msgpack::Field{"IP", message.destAddr},
+                           msgpack::Field{"Port", message.destPort},
+                           msgpack::Field{"Zone", message.zone});
     };
-    packer.writeFields(Field{"DestAddr", writeDestination}, Field{"DestName", message.destName});
+    writer.writeFields(msgpack::Field{"DestAddr", writeDestination},
+                       msgpack::Field{"DestName", message.destName});
     out.insert(out.end(), message.inner.begin(), message.inner.end());
     return out;
 }
 
 inline base::Bytes encode(const SerfKeyRequest& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyRequest)};
-    Packer packer(out);
-    packer.writeFields(Field{"Key", base::asText(message.key)});
+    msgpack::Writer writer(out);
+    writer.writeFields(msgpack::Field{"Key", base::asText(message.key)});
     return out;
 }
 
@@ -34,10 +38,11 @@ inline std::optional<SerfKeyResponse> decodeSerfKeyResponse(base::BytesView payl
     if (!hasSerfType(payload, SerfType::KeyResponse)) {
         return std::nullopt;
     }
-    Unpacker reader(payload.subspan(1));
-    if (!reader.readFields(Field{"Keys", message.keys}, Field{"Message", message.message},
-                           Field{"PrimaryKey", message.primaryKey},
-                           Field{"Result", message.result})) {
+    msgpack::Unpacker reader(payload.subspan(1));
+    if (!reader.readFields(msgpack::Field{"Keys", message.keys},
+                           msgpack::Field{"Message", message.message},
+                           msgpack::Field{"PrimaryKey", message.primaryKey},
+                           msgpack::Field{"Result", message.result})) {
         return std::nullopt;
     }
     return message;

@@ -40,6 +40,21 @@ std::string toBase64(BytesView bytes);
 /// invalid input.
 bool fromBase64(std::string_view text, Bytes& out);
 
+/// Returns the unsigned number that at most eight bytes encode, most significant byte first.
+inline std::uint64_t readBigEndian(BytesView bytes) {
+    std::uint64_t number = 0;
+    for (const std::uint8_t byte : bytes) {
+        number = number << 8 | byte;
+    }
+    return number;
+}
+/// Appends the lowest `width` bytes of `number`, most significant byte first.
+inline void appendBigEndian(Bytes& out, std::uint64_t number, int width) {
+    for (int shift = 8 * (width - 1); shift >= 0; shift -= 8) {
+        out.push_back(static_cast<std::uint8_t>(number >> shift));
+    }
+}
+
 /// Consumes a protobuf or Snappy varint (seven bits per byte) from the front of `bytes`. Returns
 /// nullopt if it is truncated or too long.
 std::optional<std::uint64_t> takeVarint(BytesView& bytes);

@@ -2,10 +2,10 @@
 
 #include <zlib.h>
 
-namespace swimscope::wire {
+namespace swimscope::base {
 
-std::uint32_t crc32(base::BytesView bytes) {
+std::uint32_t crc32(BytesView bytes) {
     return static_cast<std::uint32_t>(crc32_z(0, bytes.data(), bytes.size()));
 }
 
-}  // namespace swimscope::wire
+}  // namespace swimscope::base

@@ -5,7 +5,7 @@
 
 #include "engine/common/msgpack/scanner.h"
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 
 namespace {
 
@@ -13,7 +13,7 @@ constexpr std::uint8_t kNil = 0xc0;
 
 }  // namespace
 
-bool MsgpackReader::takeNil() {
+bool Reader::takeNil() {
     if (m_next == m_end || *m_next != kNil) {
         return false;
     }
@@ -21,7 +21,7 @@ bool MsgpackReader::takeNil() {
     return true;
 }
 
-bool MsgpackReader::readBigEndian(std::size_t width, std::uint64_t& out) {
+bool Reader::readBigEndian(std::size_t width, std::uint64_t& out) {
     if (remaining() < width) {
         return false;
     }
@@ -32,7 +32,7 @@ bool MsgpackReader::readBigEndian(std::size_t width, std::uint64_t& out) {
     return true;
 }
 
-bool MsgpackReader::readStruct(StructForm& form, std::uint32_t& fields) {
+bool Reader::readStruct(StructForm& form, std::uint32_t& fields) {
     form = StructForm::Map;
     fields = 0;
     if (takeNil()) {
@@ -59,7 +59,7 @@ bool MsgpackReader::readStruct(StructForm& form, std::uint32_t& fields) {
     return true;
 }
 
-bool MsgpackReader::readStringHeader(std::uint8_t first, std::uint64_t& length) {
+bool Reader::readStringHeader(std::uint8_t first, std::uint64_t& length) {
     if ((first & 0xe0) == 0xa0) {
         length = first & 31;
         return true;
@@ -79,7 +79,7 @@ bool MsgpackReader::readStringHeader(std::uint8_t first, std::uint64_t& length) 
     }
 }
 
-bool MsgpackReader::takeBytes(std::uint64_t length, base::BytesView& out) {
+bool Reader::takeBytes(std::uint64_t length, base::BytesView& out) {
     if (length > remaining()) {
         return false;
     }
@@ -88,7 +88,7 @@ bool MsgpackReader::takeBytes(std::uint64_t length, base::BytesView& out) {
     return true;
 }
 
-bool MsgpackReader::readText(std::string_view& out) {
+bool Reader::readText(std::string_view& out) {
     if (takeNil()) {
         out = {};
         return true;
@@ -106,7 +106,7 @@ bool MsgpackReader::readText(std::string_view& out) {
     return true;
 }
 
-bool MsgpackReader::readBytes(std::optional<base::BytesView>& out, Scratch& scratch) {
+bool Reader::readBytes(std::optional<base::BytesView>& out, Scratch& scratch) {
     if (takeNil()) {
         out.reset();
         return true;
@@ -130,7 +130,7 @@ bool MsgpackReader::readBytes(std::optional<base::BytesView>& out, Scratch& scra
     return true;
 }
 
-bool MsgpackReader::readPartialString(base::BytesView& out) {
+bool Reader::readPartialString(base::BytesView& out) {
     if (m_next == m_end) {
         return false;
     }
@@ -140,7 +140,7 @@ bool MsgpackReader::readPartialString(base::BytesView& out) {
            takeBytes(std::min<std::uint64_t>(length, remaining()), out);
 }
 
-bool MsgpackReader::readIntArray(std::uint8_t first, base::BytesView& out, Scratch& scratch) {
+bool Reader::readIntArray(std::uint8_t first, base::BytesView& out, Scratch& scratch) {
     std::uint64_t count = first & 15;
     if (first >= 0xdc && !readBigEndian(first == 0xdc ? 2 : 4, count)) {
         return false;
@@ -162,7 +162,7 @@ bool MsgpackReader::readIntArray(std::uint8_t first, base::BytesView& out, Scrat
     return true;
 }
 
-bool MsgpackReader::readInteger(Integer& out) {
+bool Reader::readInteger(Integer& out) {
     if (m_next == m_end) {
         return false;
     }
@@ -195,7 +195,7 @@ bool MsgpackReader::readInteger(Integer& out) {
     return true;
 }
 
-bool MsgpackReader::readUnsigned(std::uint64_t max, std::uint64_t& out) {
+bool Reader::readUnsigned(std::uint64_t max, std::uint64_t& out) {
     Integer integer;
     if (!readInteger(integer) || integer.negative || integer.magnitude > max) {
         return false;
@@ -204,7 +204,7 @@ bool MsgpackReader::readUnsigned(std::uint64_t max, std::uint64_t& out) {
     return true;
 }
 
-bool MsgpackReader::readSigned(std::int64_t& out) {
+bool Reader::readSigned(std::int64_t& out) {
     constexpr std::uint64_t kMax = std::numeric_limits<std::int64_t>::max();
     Integer integer;
     if (!readInteger(integer) || integer.magnitude > kMax + (integer.negative ? 1 : 0)) {
@@ -214,7 +214,7 @@ bool MsgpackReader::readSigned(std::int64_t& out) {
     return true;
 }
 
-bool MsgpackReader::readBool(bool& out) {
+bool Reader::readBool(bool& out) {
     if (m_next == m_end) {
         return false;
     }
@@ -233,13 +233,13 @@ bool MsgpackReader::readBool(bool& out) {
     }
 }
 
-bool MsgpackReader::skip() {
-    MsgpackScanner scanner;
-    if (scanner.advance({m_next, m_end}) != MsgpackScanner::State::Done) {
+bool Reader::skip() {
+    Scanner scanner;
+    if (scanner.advance({m_next, m_end}) != Scanner::State::Done) {
         return false;
     }
     m_next += scanner.length();
     return true;
 }
 
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

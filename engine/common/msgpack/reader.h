@@ -1,24 +1,28 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string_view>
 
 #include "engine/common/base/bytes.h"
-#include "engine/node/wire/message_codec.h"
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
+
+/// Backing storage for the rare field that cannot point into the input (a byte string sent as an
+/// integer array). Clearing it invalidates messages decoded with it.
+using Scratch = std::deque<base::Bytes>;
 
 /// Zero-copy msgpack reader that accepts the variants in protocol.md 1.4: byte strings in any
 /// string, binary or integer-array form, nil as the zero value, and integers that are wider than
 /// necessary. A general-purpose library would hide how an integer was encoded. The encoding matters
 /// here, because `01` is a valid bool and `cc 01` is not. Each read returns false on invalid input
 /// and leaves the position unspecified.
-class MsgpackReader {
+class Reader {
 public:
     enum class StructForm { Map, Array };
 
-    explicit MsgpackReader(base::BytesView bytes)
+    explicit Reader(base::BytesView bytes)
         : m_next(bytes.data()), m_end(bytes.data() + bytes.size()) {}
 
     /// Reads a struct header: a map, an array of fields, or nil for a zero-valued struct.
@@ -56,4 +60,4 @@ private:
     const std::uint8_t* m_end;
 };
 
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

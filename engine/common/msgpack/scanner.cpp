@@ -2,7 +2,7 @@
 
 #include <optional>
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 
 namespace {
 
@@ -45,7 +45,7 @@ constexpr Layout kLayouts[32] = {
 
 }  // namespace
 
-MsgpackScanner::State MsgpackScanner::advance(base::BytesView bytes) {
+Scanner::State Scanner::advance(base::BytesView bytes) {
     while (m_depth > 0) {
         if (m_remaining[m_depth - 1] == 0) {
             --m_depth;
@@ -62,7 +62,7 @@ MsgpackScanner::State MsgpackScanner::advance(base::BytesView bytes) {
     return m_position <= bytes.size() ? State::Done : State::NeedMore;
 }
 
-MsgpackScanner::State MsgpackScanner::enterContainer(std::uint64_t items, std::size_t header) {
+Scanner::State Scanner::enterContainer(std::uint64_t items, std::size_t header) {
     if (m_depth == kMaxMsgpackDepth) {
         return State::Invalid;
     }
@@ -72,7 +72,7 @@ MsgpackScanner::State MsgpackScanner::enterContainer(std::uint64_t items, std::s
     return State::Done;
 }
 
-MsgpackScanner::State MsgpackScanner::skipScalar(std::uint64_t length) {
+Scanner::State Scanner::skipScalar(std::uint64_t length) {
     --m_remaining[m_depth - 1];
     m_position += length;
     return State::Done;
@@ -80,7 +80,7 @@ MsgpackScanner::State MsgpackScanner::skipScalar(std::uint64_t length) {
 
 /// Skips one scalar or enters one container. The position may move past the available data, in
 /// which case the next call waits for more.
-MsgpackScanner::State MsgpackScanner::step(base::BytesView rest) {
+Scanner::State Scanner::step(base::BytesView rest) {
     const std::uint8_t first = rest[0];
     if (first < 0x80 || first >= 0xe0) {
         return skipScalar(1);
@@ -115,4 +115,4 @@ MsgpackScanner::State MsgpackScanner::step(base::BytesView rest) {
     }
 }
 
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

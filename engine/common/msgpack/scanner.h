@@ -4,13 +4,15 @@
 #include <cstdint>
 
 #include "engine/common/base/bytes.h"
-#include "engine/node/wire/limits.h"
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
+
+/// Maximum number of nested arrays and maps.
+inline constexpr std::size_t kMaxMsgpackDepth = 32;
 
 /// Finds the end of one msgpack value without decoding it. Scanning is incremental, so a value that
 /// arrives in pieces is scanned only once.
-class MsgpackScanner {
+class Scanner {
 public:
     enum class State { NeedMore, Done, Invalid };
 
@@ -31,4 +33,4 @@ private:
     std::size_t m_position = 0;
 };
 
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

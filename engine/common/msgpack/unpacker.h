@@ -9,73 +9,18 @@
 #include <vector>
 
 #include "engine/common/base/bytes.h"
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/reader.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::msgpack {
 
-/// One field of a Go struct, which is encoded as a map entry. `value` is either a reference to a
-/// variable or a callback that reads or writes the value itself.
-template <typename Value>
-struct Field {
-    std::string_view key;
-    Value value;
-};
-template <typename Value>
-Field(std::string_view, Value&&) -> Field<Value>;
+/// Maximum number of array elements and map entries that one Unpacker reads. An element of one byte
+/// can take 64 bytes after decoding. The Serf state of 200,000 members fits.
+inline constexpr std::size_t kMaxUnpackedElements = 1u << 19;
 
-/// Appends msgpack values to a growing buffer. Uses the same encodings as wire::MsgpackWriter and
-/// adds the arrays, large maps and floats that memberlist does not need.
-class Packer {
-public:
-    explicit Packer(base::Bytes& out) : m_out(out) {}
-
-    void writeMapHeader(std::size_t fields) { writeHeader(0x80, 0xde, fields); }
-    void writeArrayHeader(std::size_t items) { writeHeader(0x90, 0xdc, items); }
-    void writeString(std::string_view value);
-    void writeBytes(base::BytesView value) { writeString(base::asText(value)); }
-    /// Writes nil if `value` is empty, otherwise the bytes.
-    void writeBytesOrNil(base::BytesView value);
-    void writeNil() { m_out.push_back(0xc0); }
-    void writeBool(bool value) { m_out.push_back(value ? 0xc3 : 0xc2); }
-    void writeUint(std::uint64_t value);
-    void writeInt(std::int64_t value);
-    /// Writes an int16, int32 or int64, also for a positive value.
-    void writeSignedForm(std::int64_t value);
-    void writeDouble(double value);
-    template <typename Item>
-    void writeArray(const std::vector<Item>& items) {
-        writeArrayHeader(items.size());
-        for (const Item& item : items) {
-            write(item);
-        }
-    }
-    /// Writes a map with these fields in the given order. An empty base::Bytes is written as nil.
-    template <typename... Values>
-    void writeFields(const Field<Values>&... fields) {
-        writeMapHeader(sizeof...(fields));
-        ((writeString(fields.key), write(fields.value)), ...);
-    }
-
-private:
-    void write(bool value) { writeBool(value); }
-    void write(std::unsigned_integral auto value) { writeUint(value); }
-    void write(std::int64_t value) { writeInt(value); }
-    void write(double value) { writeDouble(value); }
-    void write(std::string_view value) { writeString(value); }
-    void write(const base::Bytes& value) { writeBytesOrNil(value); }
-    void write(const std::invocable auto& callback) { callback(); }
-    template <typename Item>
-    void write(const std::vector<Item>& items) {
-        writeArray(items);
-    }
-    void writeHeader(std::uint8_t fix, std::uint8_t wide, std::size_t count);
-
-    base::Bytes& m_out;
-};
-
-/// Sequential msgpack reader for Serf messages. Every read returns false on malformed or mismatched
-/// input, and after kMaxUnpackedElements elements. Strings are copied, because Serf messages are
-/// small and outlive the input buffer.
+/// Reads msgpack into the fields of a struct. Every read returns false on malformed or mismatched
+/// input, and after kMaxUnpackedElements elements. Strings are copied, so that the struct
+/// outlives the input buffer.
 class Unpacker {
 public:
     explicit Unpacker(base::BytesView bytes) : m_reader(bytes), m_all(bytes) {}
@@ -129,11 +74,11 @@ private:
         out = static_cast<Number>(value);
         return true;
     }
-    bool readCollectionHeader(wire::MsgpackReader::StructForm expected, std::uint32_t& count);
+    bool readCollectionHeader(Reader::StructForm expected, std::uint32_t& count);
 
-    wire::MsgpackReader m_reader;
+    Reader m_reader;
     base::BytesView m_all;
     std::size_t m_elementCount = 0;
 };
 
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::msgpack

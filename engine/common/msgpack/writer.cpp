@@ -1,84 +1,86 @@
 #include "engine/common/msgpack/writer.h"
 
-#include <cstring>
+#include <bit>
+#include <utility>
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 
-MsgpackWriter::MsgpackWriter(base::Bytes& out, std::size_t bound) : m_out(out) {
-    const std::size_t start = out.size();
-    out.resize(start + bound);
-    m_next = out.data() + start;
+void Writer::writeMarked(std::uint8_t marker, std::uint64_t number, int width) {
+    m_out.push_back(marker);
+    base::appendBigEndian(m_out, number, width);
 }
 
-void MsgpackWriter::finish() {
-    m_out.resize(static_cast<std::size_t>(m_next - m_out.data()));
-}
-
-void MsgpackWriter::writeBigEndian(std::uint64_t value, std::size_t width) {
-    for (std::size_t i = width; i > 0; --i) {
-        writeByte(static_cast<std::uint8_t>(value >> (8 * (i - 1))));
+void Writer::writeContainerHeader(std::uint8_t fixMarker, std::uint8_t marker16,
+                                  std::size_t count) {
+    if (count < 16) {
+        m_out.push_back(static_cast<std::uint8_t>(fixMarker | count));
+    } else if (count <= UINT16_MAX) {
+        writeMarked(marker16, count, 2);
+    } else {
+        writeMarked(static_cast<std::uint8_t>(marker16 + 1), count, 4);
     }
 }
 
-void MsgpackWriter::writeKey(std::string_view name) {
-    writeByte(static_cast<std::uint8_t>(0xa0 | name.size()));
-    std::memcpy(m_next, name.data(), name.size());
-    m_next += name.size();
-}
-
-void MsgpackWriter::writeText(std::string_view value) {
+void Writer::writeString(std::string_view value) {
     if (value.size() < 32) {
-        writeByte(static_cast<std::uint8_t>(0xa0 | value.size()));
-    } else if (value.size() <= 0xffff) {
-        writeByte(0xda);
-        writeBigEndian(value.size(), 2);
+        m_out.push_back(static_cast<std::uint8_t>(0xa0 | value.size()));
+    } else if (value.size() <= UINT16_MAX) {
+        writeMarked(0xda, value.size(), 2);
     } else {
-        writeByte(0xdb);
-        writeBigEndian(value.size(), 4);
+        writeMarked(0xdb, value.size(), 4);
     }
-    if (!value.empty()) {
-        std::memcpy(m_next, value.data(), value.size());
-        m_next += value.size();
+    const base::BytesView bytes = base::asBytes(value);
+    m_out.insert(m_out.end(), bytes.begin(), bytes.end());
+}
+
+void Writer::writeBytesOrNil(base::BytesView value) {
+    if (value.empty()) {
+        writeNil();
+    } else {
+        writeBytes(value);
     }
 }
 
-void MsgpackWriter::writeUnsigned(std::uint64_t value) {
-    if (value < 0x80) {
-        writeByte(static_cast<std::uint8_t>(value));
-    } else if (value <= 0xff) {
-        writeByte(0xcc);
-        writeBigEndian(value, 1);
-    } else if (value <= 0xffff) {
-        writeByte(0xcd);
-        writeBigEndian(value, 2);
-    } else if (value <= 0xffffffff) {
-        writeByte(0xce);
-        writeBigEndian(value, 4);
+void Writer::writeUint(std::uint64_t value) {
+    if (value <= INT8_MAX) {
+        m_out.push_back(static_cast<std::uint8_t>(value));
+    } else if (value <= UINT8_MAX) {
+        writeMarked(0xcc, value, 1);
+    } else if (value <= UINT16_MAX) {
+        writeMarked(0xcd, value, 2);
+    } else if (value <= UINT32_MAX) {
+        writeMarked(0xce, value, 4);
     } else {
-        writeByte(0xcf);
-        writeBigEndian(value, 8);
+        writeMarked(0xcf, value, 8);
     }
 }
 
-void MsgpackWriter::writeSigned(std::int64_t value) {
+void Writer::writeInt(std::int64_t value) {
     const auto bits = static_cast<std::uint64_t>(value);
     if (value >= 0) {
-        writeUnsigned(bits);
+        writeUint(bits);
     } else if (value >= -32) {
-        writeByte(static_cast<std::uint8_t>(bits));
+        m_out.push_back(static_cast<std::uint8_t>(bits));
     } else if (value >= INT8_MIN) {
-        writeByte(0xd0);
-        writeBigEndian(bits, 1);
-    } else if (value >= INT16_MIN) {
-        writeByte(0xd1);
-        writeBigEndian(bits, 2);
-    } else if (value >= INT32_MIN) {
-        writeByte(0xd2);
-        writeBigEndian(bits, 4);
+        writeMarked(0xd0, bits, 1);
     } else {
-        writeByte(0xd3);
-        writeBigEndian(bits, 8);
+        writeSignedForm(value);
     }
 }
 
-}  // namespace swimscope::wire
+void Writer::writeSignedForm(std::int64_t value) {
+    const auto bits = static_cast<std::uint64_t>(value);
+    if (std::in_range<std::int16_t>(value)) {
+        writeMarked(0xd1, bits, 2);
+    } else if (std::in_range<std::int32_t>(value)) {
+        writeMarked(0xd2, bits, 4);
+    } else {
+        writeMarked(0xd3, bits, 8);
+    }
+}
+
+void Writer::writeDouble(double value) {
+    writeMarked(0xcb, std::bit_cast<std::uint64_t>(value), 8);
+}
+
+}  // namespace swimscope::msgpack

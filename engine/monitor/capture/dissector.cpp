@@ -5,9 +5,9 @@
 
 #include "engine/common/base/redactor.h"
 #include "engine/monitor/capture/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/wire/packet_codec.h"
 #include "engine/node/wire/stream_codec.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::capture {
 
@@ -127,8 +127,7 @@ public:
     /// `userPayload` is empty unless `message` is a user message.
     void addMessage(base::BytesView message, base::BytesView userPayload) {
         addPart(Kind::Message, message);
-        if (app_protocols::containsKeys(userPayload) ||
-            base::containsKnownKey(base::asText(message))) {
+        if (payload::containsKeys(userPayload) || base::containsKnownKey(base::asText(message))) {
             withholdLastPart();
         }
     }

@@ -9,7 +9,7 @@
 /// the gossip keys, so it runs in the engine that captures the traffic.
 ///
 /// A part is withheld, together with every part that encloses it, if it is
-///  - a Serf message that carries keys (app_protocols::containsKeys()),
+///  - a Serf message that carries keys (payload::containsKeys()),
 ///  - a message that contains a known key (base::containsKnownKey()), or
 ///  - rejected after its decryption, because its contents are then unknown.
 namespace swimscope::capture {

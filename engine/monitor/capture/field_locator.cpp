@@ -22,8 +22,8 @@ using ItemLister = Items (*)(base::BytesView bytes, std::size_t offset);
 constexpr std::size_t kTypeByteSize = 1;
 
 Items listMsgpackItems(base::BytesView bytes, std::size_t offset) {
-    using Form = wire::MsgpackReader::StructForm;
-    wire::MsgpackReader reader(bytes.subspan(offset));
+    using Form = msgpack::Reader::StructForm;
+    msgpack::Reader reader(bytes.subspan(offset));
     const auto position = [&] { return bytes.size() - reader.remaining(); };
     Form form = Form::Map;
     std::uint32_t count = 0;
@@ -122,7 +122,7 @@ void locateMessageFields(Field& message) {
     locateChildren(message, bytes, kTypeByteSize, listMsgpackItems);
 
     // In a push/pull, one struct per entry follows the header.
-    wire::MsgpackReader reader(bytes.subspan(kTypeByteSize));
+    msgpack::Reader reader(bytes.subspan(kTypeByteSize));
     if (!reader.skip()) {
         return;
     }
@@ -140,8 +140,8 @@ void locateMessageFields(Field& message) {
     }
 }
 
-void locatePayloadFields(Field& payload, const app_protocols::DecodedPayload& decoded) {
-    using Format = app_protocols::DecodedPayload::Format;
+void locatePayloadFields(Field& payload, const payload::DecodedPayload& decoded) {
+    using Format = payload::DecodedPayload::Format;
     if (!decoded.productFormat.empty()) {
         // `decoded` describes the product's conversion to JSON. A Serf message is msgpack after a
         // type byte, and the protobuf of other products has no names that could match.

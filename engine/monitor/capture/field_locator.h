@@ -10,6 +10,6 @@ namespace swimscope::capture {
 void locateMessageFields(Field& message);
 /// Supports msgpack and JSON. `decoded` is the result of decoding the bytes of `payload`, which
 /// must not be empty.
-void locatePayloadFields(Field& payload, const app_protocols::DecodedPayload& decoded);
+void locatePayloadFields(Field& payload, const payload::DecodedPayload& decoded);
 
 }  // namespace swimscope::capture

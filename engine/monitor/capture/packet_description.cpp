@@ -45,8 +45,8 @@ std::string_view nameType(Type type) {
 /// On a stream, a header with the length precedes the payload.
 base::BytesView readUserPayload(const Part& part, bool isTcp) {
     const base::BytesView body = part.messageBody();
-    wire::MsgpackScanner header;
-    const bool hasHeader = isTcp && header.advance(body) == wire::MsgpackScanner::State::Done;
+    msgpack::Scanner header;
+    const bool hasHeader = isTcp && header.advance(body) == msgpack::Scanner::State::Done;
     return body.subspan(hasHeader ? header.length() : 0);
 }
 
@@ -60,8 +60,7 @@ Phrase appendPreview(const Phrase& text, base::BytesView payload) {
     if (payload.empty()) {
         return text;
     }
-    return phrase("{0}: {1}", text,
-                  app_protocols::previewPayloadTree(payload, kSummaryPreviewChars));
+    return phrase("{0}: {1}", text, payload::previewPayloadTree(payload, kSummaryPreviewChars));
 }
 
 Phrase nameLayer(Kind kind) {
@@ -293,9 +292,9 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
         return;
     }
     m_tree->payloadBytes -= bytes.size();
-    const app_protocols::DecodedPayload payload = events::decodeMessage(bytes, productId);
+    const payload::DecodedPayload payload = events::decodeMessage(bytes, productId);
     if (!payload.isStructured()) {
-        field.value = app_protocols::previewPayload(bytes, kMaxValueChars);
+        field.value = payload::previewPayload(bytes, kMaxValueChars);
         return;
     }
     field.value = app_protocols::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();

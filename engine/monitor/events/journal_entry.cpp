@@ -8,8 +8,8 @@
 #include "engine/common/base/text_list.h"
 #include "engine/monitor/events/journal_text.h"
 #include "engine/node/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/payload/payload.h"
 
 namespace swimscope::events {
 

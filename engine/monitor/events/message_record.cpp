@@ -141,14 +141,14 @@ base::Phrase previewMessagePayload(const MessageRecord& message, std::size_t max
     const std::string& productId = message.header->productId;
     const auto description = products::all().find(productId).describeMessage(payload);
     if (!description) {
-        return app_protocols::previewPayloadTree(payload, maxChars);
+        return payload::previewPayloadTree(payload, maxChars);
     }
     if (!description->summary.empty()) {
         return description->summary;
     }
-    const app_protocols::DecodedPayload decoded = decodeMessage(payload, productId);
+    const payload::DecodedPayload decoded = decodeMessage(payload, productId);
     if (!decoded.isStructured()) {
-        return app_protocols::previewPayloadTree(payload, maxChars);
+        return payload::previewPayloadTree(payload, maxChars);
     }
     return base::verbatim(
         base::printable(base::truncateText(json::write(decoded.value), maxChars)));
@@ -351,8 +351,8 @@ base::Phrase formatRecipientStatus(RecipientStatus status) {
 
 base::Phrase formatDeliveryEvidence(const MessageRecord& message, const RecipientResult& result) {
     if (!result.response.empty()) {
-        return base::phrase("Response: {0}", app_protocols::previewPayloadTree(
-                                                 result.response, kMaxResponsePreviewBytes));
+        return base::phrase("Response: {0}",
+                            payload::previewPayloadTree(result.response, kMaxResponsePreviewBytes));
     }
     base::Phrase kind = formatEvidenceKind(message, result.evidence);
     if (result.reason.empty()) {

@@ -7,8 +7,8 @@
 namespace swimscope::events {
 
 /// Decodes a user message with the schema of the product `productId` if it matches and the result
-/// fits the decoding budget, and otherwise with app_protocols::decodePayload(). Callable from any
+/// fits the decoding budget, and otherwise with payload::decodePayload(). Callable from any
 /// thread.
-app_protocols::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId);
+payload::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId);
 
 }  // namespace swimscope::events

@@ -9,8 +9,8 @@
 #include "engine/common/base/format.h"
 #include "engine/monitor/diagnosis/state/app_state_tracker.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/comparison.h"
+#include "engine/payload/limits.h"
 #include "engine/products/products.h"
 
 namespace swimscope::events {
@@ -125,7 +125,7 @@ private:
             if (!row.payload) {
                 return false;
             }
-            digests.insert(app_protocols::digestIgnoringOrder(*row.payload));
+            digests.insert(payload::digestIgnoringOrder(*row.payload));
             if (digests.size() > 1) {
                 return false;
             }
@@ -209,7 +209,7 @@ private:
                                    base::formatList(m_incompleteNodes)));
         }
         const auto isTooLarge = [](const auto& entry) {
-            return entry.second.version.size > app_protocols::kMaxDecodedBytes;
+            return entry.second.version.size > payload::kMaxDecodedBytes;
         };
         if (std::ranges::count_if(m_groups, isTooLarge) > 1) {
             notes.push_back(

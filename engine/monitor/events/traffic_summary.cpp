@@ -32,7 +32,7 @@ TrafficKind makeTypeByteKind(std::uint8_t type) {
 }
 
 TrafficKind classifyContent(const MessageRecord& message) {
-    using Format = app_protocols::DecodedPayload::Format;
+    using Format = payload::DecodedPayload::Format;
     if (!message.header->format.empty()) {
         return {toKindId(message.header->format), base::verbatim(message.header->format)};
     }
@@ -40,7 +40,7 @@ TrafficKind classifyContent(const MessageRecord& message) {
     if (payload.empty()) {
         return message.omitted > 0 ? TrafficKind() : TrafficKind{"empty", base::phrase("empty")};
     }
-    const app_protocols::DecodedPayload decoded = app_protocols::decodePayload(payload);
+    const payload::DecodedPayload decoded = payload::decodePayload(payload);
     if (decoded.typeByte) {
         return makeTypeByteKind(*decoded.typeByte);
     }

@@ -60,7 +60,7 @@ private:
 /// Describes what MemberView::userState lacks, compared with the node's response.
 struct StateOmission {
     /// Size and digest of a state that exceeded the memory budget or was not recorded. `userState`
-    /// is then empty. See app_protocols::digestByValue().
+    /// is then empty. See payload::digestByValue().
     std::size_t size = 0;
     std::uint32_t digest = 0;
     /// True if the records of the decoded state lack their payloads.

@@ -8,6 +8,7 @@
 
 #include "engine/common/json/json.h"
 #include "engine/node/app_protocols/app_protocol.h"
+#include "engine/node/app_protocols/json_marker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/tags.h"
 #include "engine/payload/comparison.h"
@@ -50,14 +51,14 @@ std::size_t measureDepth(const json::Value& value) {
 
 /// Returns true for JSON, msgpack or gob with at most `maxDepth` levels. Unlike protobuf, those
 /// formats name their fields.
-bool hasNamedFields(const DecodedPayload& payload, std::size_t maxDepth) {
-    return payload.isStructured() && payload.format != DecodedPayload::Format::Protobuf &&
+bool hasNamedFields(const payload::DecodedPayload& payload, std::size_t maxDepth) {
+    return payload.isStructured() && payload.format != payload::DecodedPayload::Format::Protobuf &&
            measureDepth(payload.value) <= maxDepth;
 }
 
 void canonicalize(json::Value& value) {
     if (value.type == json::Type::Number) {
-        value.text = normalizeNumber(value.text);
+        value.text = payload::normalizeNumber(value.text);
     } else if (value.type == json::Type::Object) {
         std::ranges::stable_sort(value.children, {}, &json::Value::key);
     }
@@ -72,19 +73,20 @@ PayloadFormat detectPayloadFormat(base::BytesView payload) {
     if (payload.empty()) {
         return PayloadFormat::Empty;
     }
-    const DecodedPayload decoded = decodePayload(payload);
+    const payload::DecodedPayload decoded = payload::decodePayload(payload);
     // The local node cannot write gob without a sample.
-    const bool canBeWritten = !decoded.isGuess() && decoded.format != DecodedPayload::Format::Gob;
+    const bool canBeWritten =
+        !decoded.isGuess() && decoded.format != payload::DecodedPayload::Format::Gob;
     if (canBeWritten && hasNamedFields(decoded, kMaxMetaDepth) &&
         decoded.value.type == json::Type::Object) {
-        return decoded.format == DecodedPayload::Format::Json ? PayloadFormat::Json
-                                                              : PayloadFormat::Msgpack;
+        return decoded.format == payload::DecodedPayload::Format::Json ? PayloadFormat::Json
+                                                                       : PayloadFormat::Msgpack;
     }
     return decodeTagText(payload).empty() ? PayloadFormat::Unknown : PayloadFormat::TagText;
 }
 
 std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
-    DecodedPayload payload = decodePayload(bytes);
+    payload::DecodedPayload payload = payload::decodePayload(bytes);
     if (!hasNamedFields(payload, kMaxCanonicalDepth)) {
         return std::nullopt;
     }
@@ -95,7 +97,7 @@ std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
 Tags readDisplayTags(base::BytesView meta) {
     if (meta.size() <= kMaxMetaBytes && !isTagMap(meta)) {
         // Fields take precedence, because JSON that contains "=" can also be valid tag text.
-        const DecodedPayload payload = decodePayload(meta);
+        const payload::DecodedPayload payload = payload::decodePayload(meta);
         Tags fields;
         if (payload.value.type == json::Type::Object && hasNamedFields(payload, kMaxMetaDepth)) {
             flattenObject(payload.value, "", fields);
@@ -106,6 +108,13 @@ Tags readDisplayTags(base::BytesView meta) {
         }
     }
     return readTags(meta);
+}
+
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars) {
+    if (isBareJsonMarker(base::asText(meta))) {
+        return {};
+    }
+    return payload::previewPayload(displayableMeta(meta), maxChars);
 }
 
 }  // namespace swimscope::app_protocols

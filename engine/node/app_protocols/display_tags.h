@@ -6,6 +6,7 @@
 #include <string>
 
 #include "engine/common/base/bytes.h"
+#include "engine/common/base/phrase.h"
 #include "engine/common/json/json.h"
 #include "engine/node/app_protocols/event.h"
 
@@ -37,8 +38,12 @@ PayloadFormat detectPayloadFormat(base::BytesView payload);
 Tags readDisplayTags(base::BytesView meta);
 
 /// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
-/// equal text. A type byte is skipped. Returns nullopt for other input and above kMaxDecodedBytes.
-/// Callable from any thread.
+/// equal text. A type byte is skipped. Returns nullopt for other input and above
+/// payload::kMaxDecodedBytes. Callable from any thread.
 std::optional<std::string> toCanonicalJson(base::BytesView bytes);
+
+/// Returns payload::previewPayload() of a node's metadata, or an empty line if `meta` only encodes
+/// an empty set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars);
 
 }  // namespace swimscope::app_protocols

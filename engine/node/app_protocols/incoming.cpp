@@ -6,6 +6,7 @@
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::app_protocols {
 
@@ -15,7 +16,7 @@ void handleUserMessage(const swim::MessageReceived& received, SeenIds& seen, App
     message.via = received.via;
     auto envelope = app_protocols::decodeEnvelope(received.bytes);
     if (!envelope) {
-        if (containsKeys(received.bytes)) {
+        if (payload::containsKeys(received.bytes)) {
             message.kind = "gossip keys (redacted)";
             message.omitted = received.bytes.size();
         } else {

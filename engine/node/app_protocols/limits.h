@@ -1,6 +1,5 @@
 #pragma once
 
-#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -25,26 +24,6 @@ inline constexpr std::size_t kMaxRebroadcastBytes = 65507;
 /// responses. A message of this size fits in one packet, even with a label and encryption.
 inline constexpr std::size_t kMaxSerfRebroadcastBytes = 1024;
 
-/// Maximum size of a payload that is decoded for display.
-inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
-/// Maximum number of nested arrays and objects in a JSON payload.
-inline constexpr std::size_t kMaxJsonDepth = 1024;
-/// Returns the maximum length of the compact JSON of a payload with `size` bytes, for every format
-/// and product. A decoder that can exceed it must stop, so that it also bounds time and memory.
-constexpr std::size_t findDecodingBudget(std::size_t size) {
-    return std::min(1024 + 16 * std::min(size, kMaxDecodedBytes), 8 * kMaxDecodedBytes);
-}
-/// Maximum number of silences, notifications or ring instances that are decoded from one payload.
-inline constexpr std::size_t kMaxDecodedRecords = 1000;
-/// Returns that maximum for a payload with `size` bytes. More records would exceed the budget.
-constexpr std::size_t findMaxDecodedRecords(std::size_t size) {
-    constexpr std::size_t kMinRecordJsonBytes = 64;
-    return std::min(kMaxDecodedRecords, findDecodingBudget(size) / kMinRecordJsonBytes + 1);
-}
-
-/// Maximum number of array elements and map entries in one Serf message or state. An element of one
-/// byte can take 64 bytes after decoding. The state of kMaxSerfMembers members fits.
-inline constexpr std::size_t kMaxUnpackedElements = 1u << 19;
 /// Maximum length of a node name in a Serf state or intent. Member lists have the same limit.
 inline constexpr std::size_t kMaxSerfNameBytes = 1024;
 

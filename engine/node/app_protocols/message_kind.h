@@ -12,8 +12,5 @@ std::string describeContentType(std::string_view contentType);
 /// Returns true for a Serf message that nodes send to each other, if it has the fields that every
 /// Serf version sets.
 bool looksLikeSerfMessage(base::BytesView bytes);
-/// Returns true for a Serf message that contains gossip keys and must not be displayed. Applies in
-/// every cluster. A message with a field that Serf's key messages lack belongs to another program.
-bool containsKeys(base::BytesView bytes);
 
 }  // namespace swimscope::app_protocols

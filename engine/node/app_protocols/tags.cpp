@@ -2,6 +2,7 @@
 
 #include "engine/common/base/text_list.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/json_marker.h"
 #include "engine/node/app_protocols/limits.h"
@@ -34,11 +35,11 @@ bool isTagMap(base::BytesView meta) {
 
 base::Bytes encodeTagMap(const Tags& tags) {
     base::Bytes out{kTagMark};
-    Packer packer(out);
-    packer.writeMapHeader(tags.size());
+    msgpack::Writer writer(out);
+    writer.writeMapHeader(tags.size());
     for (const auto& [key, value] : tags) {
-        packer.writeString(key);
-        packer.writeString(value);
+        writer.writeString(key);
+        writer.writeString(value);
     }
     return out;
 }
@@ -48,7 +49,7 @@ Tags decodeTagMap(base::BytesView meta) {
     if (!isTagMap(meta)) {
         return tags;
     }
-    Unpacker reader(meta.subspan(1));
+    msgpack::Unpacker reader(meta.subspan(1));
     reader.readMap([&](std::string_view key) {
         std::string value;
         if (!reader.read(value)) {
@@ -111,7 +112,7 @@ base::Result<base::Bytes> encodeTags(const Tags& tags, PayloadFormat format) {
     if (format == PayloadFormat::Msgpack) {
         return map;
     }
-    std::optional<std::string> json = msgpackToJson(map);
+    std::optional<std::string> json = payload::msgpackToJson(map);
     if (!json) {
         return base::Error{
             base::phrase("Tags too large: {0} bytes (maximum {1})", map.size(), kMaxMetaBytes)};

@@ -11,7 +11,6 @@ inline constexpr std::size_t kMaxCompoundParts = 255;
 /// more.
 inline constexpr std::size_t kMaxCompoundPartsSent = 127;
 inline constexpr std::size_t kMaxUnwrapDepth = 4;
-inline constexpr std::size_t kMaxMsgpackDepth = 32;
 inline constexpr std::size_t kMaxEncryptedStream = 20u << 20;
 /// Maximum decompressed size of a stream, enough for the full state of a large cluster.
 inline constexpr std::size_t kMaxInflated = 40u << 20;

@@ -6,73 +6,49 @@ namespace swimscope::wire {
 
 namespace {
 
-/// Upper bound on the combined size of all keys, numbers and length fields of any message.
-constexpr std::size_t kFixedBound = 192;
+using msgpack::Field;
 
-void writeType(MsgpackWriter& writer, MessageType type) {
-    writer.writeByte(static_cast<std::uint8_t>(type));
+msgpack::Writer startMessage(MessageType type, base::Bytes& out) {
+    // A usual message then needs one allocation instead of seven.
+    constexpr std::size_t kUsualSize = 192;
+    out.reserve(kUsualSize);
+    out.push_back(static_cast<std::uint8_t>(type));
+    return msgpack::Writer(out);
 }
 
-/// Encodes empty bytes as nil, as Go nodes usually do. Peers treat both the same.
-void writeBytesOrNil(MsgpackWriter& writer, base::BytesView bytes) {
-    if (bytes.empty()) {
-        writer.writeNil();
-    } else {
-        writer.writeBytes(bytes);
-    }
-}
-
-template <typename T>
-std::uint8_t countSourceFields(const T& message) {
-    return static_cast<std::uint8_t>(!message.sourceAddr.empty() + !message.sourceNode.empty() +
-                                     (message.sourcePort != 0));
+std::size_t countSourceFields(const auto& message) {
+    return std::size_t{!message.sourceAddr.empty()} + !message.sourceNode.empty() +
+           (message.sourcePort != 0);
 }
 
 /// Writes the three Source fields, omitting those that are empty or 0 (protocol.md 1.2).
-template <typename T>
-void writeSource(MsgpackWriter& writer, const T& message) {
+void writeSource(msgpack::Writer& writer, const auto& message) {
     if (!message.sourceAddr.empty()) {
-        writer.writeKey("SourceAddr");
-        writer.writeBytes(message.sourceAddr);
+        writer.writeField("SourceAddr", message.sourceAddr);
     }
     if (!message.sourceNode.empty()) {
-        writer.writeKey("SourceNode");
-        writer.writeText(message.sourceNode);
+        writer.writeField("SourceNode", message.sourceNode);
     }
     if (message.sourcePort != 0) {
-        writer.writeKey("SourcePort");
-        writer.writeUnsigned(message.sourcePort);
+        writer.writeField("SourcePort", message.sourcePort);
     }
 }
 
 /// Suspect and dead messages differ only in their type byte.
-template <typename T>
-void writeSuspectOrDead(MessageType type, const T& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.from.size() + message.node.size());
-    writeType(writer, type);
-    writer.writeMapHeader(3);
-    writer.writeKey("From");
-    writer.writeText(message.from);
-    writer.writeKey("Incarnation");
-    writer.writeUnsigned(message.incarnation);
-    writer.writeKey("Node");
-    writer.writeText(message.node);
-    writer.finish();
+void writeSuspectOrDead(MessageType type, const auto& message, base::Bytes& out) {
+    startMessage(type, out).writeFields(Field{"From", message.from},
+                                        Field{"Incarnation", message.incarnation},
+                                        Field{"Node", message.node});
 }
 
 }  // namespace
 
 void encode(const Ping& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
-                                  message.sourceNode.size());
-    writeType(writer, MessageType::Ping);
-    writer.writeMapHeader(static_cast<std::uint8_t>(2 + countSourceFields(message)));
-    writer.writeKey("Node");
-    writer.writeText(message.node);
-    writer.writeKey("SeqNo");
-    writer.writeUnsigned(message.seqNo);
+    msgpack::Writer writer = startMessage(MessageType::Ping, out);
+    writer.writeMapHeader(2 + countSourceFields(message));
+    writer.writeField("Node", message.node);
+    writer.writeField("SeqNo", message.seqNo);
     writeSource(writer, message);
-    writer.finish();
 }
 
 base::Bytes encodePaddedPing(const Ping& message, std::size_t padding) {
@@ -80,63 +56,39 @@ base::Bytes encodePaddedPing(const Ping& message, std::size_t padding) {
     encode(message, out);
     // The map header follows the type byte and contains the number of fields.
     ++out[1];
-    MsgpackWriter writer(out, kFixedBound + padding);
-    writer.writeKey("Padding");
-    writer.writeText(std::string(padding, '.'));
-    writer.finish();
+    msgpack::Writer(out).writeField("Padding", std::string(padding, '.'));
     return out;
 }
 
 void encode(const IndirectPing& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.node.size() + message.sourceAddr.size() +
-                                  message.sourceNode.size() + message.target.size());
-    writeType(writer, MessageType::IndirectPing);
-    writer.writeMapHeader(static_cast<std::uint8_t>(5 + countSourceFields(message)));
-    writer.writeKey("Nack");
-    writer.writeBool(message.nack);
-    writer.writeKey("Node");
-    writer.writeText(message.node);
-    writer.writeKey("Port");
-    writer.writeUnsigned(message.port);
-    writer.writeKey("SeqNo");
-    writer.writeUnsigned(message.seqNo);
+    msgpack::Writer writer = startMessage(MessageType::IndirectPing, out);
+    writer.writeMapHeader(5 + countSourceFields(message));
+    writer.writeField("Nack", message.nack);
+    writer.writeField("Node", message.node);
+    writer.writeField("Port", message.port);
+    writer.writeField("SeqNo", message.seqNo);
     writeSource(writer, message);
-    writer.writeKey("Target");
-    writeBytesOrNil(writer, message.target);
-    writer.finish();
+    writer.writeField("Target", message.target);
 }
 
 void encode(const Ack& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + (message.payload ? message.payload->size() : 0));
-    writeType(writer, MessageType::Ack);
+    msgpack::Writer writer = startMessage(MessageType::Ack, out);
     writer.writeMapHeader(2);
-    writer.writeKey("Payload");
+    writer.writeString("Payload");
     if (message.payload) {
         writer.writeBytes(*message.payload);
     } else {
         writer.writeNil();
     }
-    writer.writeKey("SeqNo");
-    writer.writeUnsigned(message.seqNo);
-    writer.finish();
+    writer.writeField("SeqNo", message.seqNo);
 }
 
 void encode(const Nack& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound);
-    writeType(writer, MessageType::Nack);
-    writer.writeMapHeader(1);
-    writer.writeKey("SeqNo");
-    writer.writeUnsigned(message.seqNo);
-    writer.finish();
+    startMessage(MessageType::Nack, out).writeFields(Field{"SeqNo", message.seqNo});
 }
 
 void encode(const Err& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.error.size());
-    writeType(writer, MessageType::Err);
-    writer.writeMapHeader(1);
-    writer.writeKey("Error");
-    writer.writeText(message.error);
-    writer.finish();
+    startMessage(MessageType::Err, out).writeFields(Field{"Error", message.error});
 }
 
 void encode(const Suspect& message, base::Bytes& out) {
@@ -148,77 +100,35 @@ void encode(const Dead& message, base::Bytes& out) {
 }
 
 void encode(const Alive& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.addr.size() + message.meta.size() +
-                                  message.node.size() + message.vsn.size());
-    writeType(writer, MessageType::Alive);
-    writer.writeMapHeader(6);
-    writer.writeKey("Addr");
-    writeBytesOrNil(writer, message.addr);
-    writer.writeKey("Incarnation");
-    writer.writeUnsigned(message.incarnation);
-    writer.writeKey("Meta");
-    writeBytesOrNil(writer, message.meta);
-    writer.writeKey("Node");
-    writer.writeText(message.node);
-    writer.writeKey("Port");
-    writer.writeUnsigned(message.port);
-    writer.writeKey("Vsn");
-    writeBytesOrNil(writer, message.vsn);
-    writer.finish();
+    startMessage(MessageType::Alive, out)
+        .writeFields(Field{"Addr", message.addr}, Field{"Incarnation", message.incarnation},
+                     Field{"Meta", message.meta}, Field{"Node", message.node},
+                     Field{"Port", message.port}, Field{"Vsn", message.vsn});
 }
 
 void encode(const PushPullHeader& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound);
-    writeType(writer, MessageType::PushPull);
-    writer.writeMapHeader(3);
-    writer.writeKey("Join");
-    writer.writeBool(message.join);
-    writer.writeKey("Nodes");
-    writer.writeSigned(message.nodes);
-    writer.writeKey("UserStateLen");
-    writer.writeSigned(message.userStateLen);
-    writer.finish();
+    startMessage(MessageType::PushPull, out)
+        .writeFields(Field{"Join", message.join}, Field{"Nodes", message.nodes},
+                     Field{"UserStateLen", message.userStateLen});
 }
 
 void encode(const PushNodeState& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.addr.size() + message.meta.size() +
-                                  message.name.size() + message.vsn.size());
-    writer.writeMapHeader(7);
-    writer.writeKey("Addr");
-    writeBytesOrNil(writer, message.addr);
-    writer.writeKey("Incarnation");
-    writer.writeUnsigned(message.incarnation);
-    writer.writeKey("Meta");
-    writeBytesOrNil(writer, message.meta);
-    writer.writeKey("Name");
-    writer.writeText(message.name);
-    writer.writeKey("Port");
-    writer.writeUnsigned(message.port);
-    writer.writeKey("State");
-    writer.writeSigned(message.state);
-    writer.writeKey("Vsn");
-    writeBytesOrNil(writer, message.vsn);
-    writer.finish();
+    msgpack::Writer(out).writeFields(
+        Field{"Addr", message.addr}, Field{"Incarnation", message.incarnation},
+        Field{"Meta", message.meta}, Field{"Name", message.name}, Field{"Port", message.port},
+        Field{"State", message.state}, Field{"Vsn", message.vsn});
 }
 
 void encode(const UserMsgHeader& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound);
-    writeType(writer, MessageType::User);
-    writer.writeMapHeader(1);
-    writer.writeKey("UserMsgLen");
-    writer.writeSigned(message.userMsgLen);
-    writer.finish();
+    startMessage(MessageType::User, out).writeFields(Field{"UserMsgLen", message.userMsgLen});
 }
 
 void encode(const Compress& message, base::Bytes& out) {
-    MsgpackWriter writer(out, kFixedBound + message.buf.size());
-    writeType(writer, MessageType::Compress);
+    msgpack::Writer writer = startMessage(MessageType::Compress, out);
     writer.writeMapHeader(2);
-    writer.writeKey("Algo");
-    writer.writeUnsigned(message.algo);
-    writer.writeKey("Buf");
+    writer.writeField("Algo", message.algo);
+    writer.writeString("Buf");
     writer.writeBytes(message.buf);
-    writer.finish();
 }
 
 }  // namespace swimscope::wire

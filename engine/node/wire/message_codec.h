@@ -1,16 +1,13 @@
 #pragma once
 
-#include <deque>
-
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/result.h"
+#include "engine/common/msgpack/reader.h"
 #include "engine/node/wire/message.h"
 
 namespace swimscope::wire {
 
-/// Backing storage for the rare field that cannot point into the input (a byte string sent as an
-/// integer array). Clearing it invalidates messages decoded with it.
-using Scratch = std::deque<base::Bytes>;
+using msgpack::Scratch;
 
 /// From this length, the msgpack header of the padding has a constant size.
 inline constexpr std::size_t kMinPingPadding = 32;

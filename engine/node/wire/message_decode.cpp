@@ -14,7 +14,7 @@ namespace {
 /// Decodes a msgpack value into a struct field of the matching type.
 class FieldReader {
 public:
-    FieldReader(MsgpackReader& reader, Scratch& scratch) : m_reader(reader), m_scratch(scratch) {}
+    FieldReader(msgpack::Reader& reader, Scratch& scratch) : m_reader(reader), m_scratch(scratch) {}
 
     bool read(std::string_view& out) { return m_reader.readText(out); }
     bool read(bool& out) { return m_reader.readBool(out); }
@@ -40,7 +40,7 @@ public:
     bool skip() { return m_reader.skip(); }
 
 private:
-    MsgpackReader& m_reader;
+    msgpack::Reader& m_reader;
     Scratch& m_scratch;
 };
 
@@ -183,9 +183,9 @@ bool readField(FieldReader& field, std::string_view key, Compress& message) {
 template <typename T, std::size_t N>
 base::Result<T> takeStruct(const char* name, const std::array<std::string_view, N>& keys,
                            base::BytesView& bytes, Scratch& scratch) {
-    MsgpackReader reader(bytes);
+    msgpack::Reader reader(bytes);
     FieldReader field(reader, scratch);
-    MsgpackReader::StructForm form{};
+    msgpack::Reader::StructForm form{};
     std::uint32_t count = 0;
     T message;
     if (!reader.readStruct(form, count)) {
@@ -193,7 +193,7 @@ base::Result<T> takeStruct(const char* name, const std::array<std::string_view, 
     }
     for (std::uint32_t i = 0; i < count; ++i) {
         std::string_view key;
-        if (form == MsgpackReader::StructForm::Array) {
+        if (form == msgpack::Reader::StructForm::Array) {
             key = i < N ? keys[i] : std::string_view();
         } else if (!reader.readText(key)) {
             return base::Error{

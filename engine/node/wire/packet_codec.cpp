@@ -17,11 +17,6 @@ bool isType(base::BytesView message, MessageType type) {
     return !message.empty() && message[0] == static_cast<std::uint8_t>(type);
 }
 
-std::uint32_t readBigEndian32(base::BytesView bytes) {
-    return std::uint32_t{bytes[0]} << 24 | std::uint32_t{bytes[1]} << 16 |
-           std::uint32_t{bytes[2]} << 8 | bytes[3];
-}
-
 /// Compression never shrinks a packet of this size or smaller, such as a bare ack. Such a packet
 /// needs at least seven LZW codes, which take 11 bytes together with the clear and end codes. The
 /// compress message adds another 13 bytes.
@@ -41,7 +36,7 @@ void compressIfSmaller(base::Bytes& packet) {
 }
 
 void prependCrc(base::Bytes& packet) {
-    std::uint32_t crc = crc32(packet);
+    std::uint32_t crc = base::crc32(packet);
     packet.insert(packet.begin(), kCrcHeader, 0);
     packet[0] = static_cast<std::uint8_t>(MessageType::HasCrc);
     for (std::size_t i = kCrcHeader - 1; i > 0; --i, crc >>= 8) {
@@ -113,7 +108,8 @@ void PacketDecoder::decode(base::BytesView datagram, const Security& security, P
         return;
     }
     if (isType(rest, MessageType::HasCrc) && rest.size() >= kCrcHeader) {
-        if (readBigEndian32(rest.subspan(1)) != crc32(rest.subspan(kCrcHeader))) {
+        if (base::readBigEndian(rest.subspan(1, kCrcHeader - 1)) !=
+            base::crc32(rest.subspan(kCrcHeader))) {
             sink.onPacketFault(PacketFault::BadCrc, base::phrase("checksum mismatch"), rest);
             return;
         }

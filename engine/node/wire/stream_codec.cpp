@@ -119,11 +119,11 @@ StreamDecoder::Progress StreamDecoder::requireMoreInput() {
 
 StreamDecoder::Progress StreamDecoder::scanValue() {
     switch (m_scanner.advance(body().subspan(m_offset))) {
-        case MsgpackScanner::State::NeedMore:
+        case msgpack::Scanner::State::NeedMore:
             return requireMoreInput();
-        case MsgpackScanner::State::Invalid:
+        case msgpack::Scanner::State::Invalid:
             return fail(Fault::BadMessage, phrase("the message is malformed"));
-        case MsgpackScanner::State::Done:
+        case msgpack::Scanner::State::Done:
             break;
     }
     m_offset += m_scanner.length();

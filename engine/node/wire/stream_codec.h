@@ -100,7 +100,7 @@ private:
     StreamUnwrapper m_unwrapper;
     Progress m_progress = Progress::NeedMore;
 
-    MsgpackScanner m_scanner;
+    msgpack::Scanner m_scanner;
     /// Offset in body() of the first byte after the scanned values. 0 until the first value, which
     /// is the header, has been read.
     std::size_t m_offset = 0;

@@ -8,6 +8,7 @@
 #include "engine/node/wire/label.h"
 #include "engine/node/wire/limits.h"
 #include "engine/node/wire/lzw.h"
+#include "engine/node/wire/message_codec.h"
 #include "engine/node/wire/snappy.h"
 #include "engine/node/wire/stream_layout.h"
 
@@ -158,11 +159,11 @@ std::optional<StreamError> StreamUnwrapper::decompress() {
     }
     const base::BytesView body = rest().subspan(1);
     switch (m_scanner.advance(body)) {
-        case MsgpackScanner::State::NeedMore:
+        case msgpack::Scanner::State::NeedMore:
             return std::nullopt;
-        case MsgpackScanner::State::Invalid:
+        case msgpack::Scanner::State::Invalid:
             return StreamError{StreamFault::BadCompress, phrase("malformed compressed message")};
-        case MsgpackScanner::State::Done:
+        case msgpack::Scanner::State::Done:
             break;
     }
     auto error = inflateBody(body, m_inflated);
@@ -176,10 +177,10 @@ void StreamUnwrapper::inflatePartial() {
     if (m_step != Step::Compression) {
         return;
     }
-    MsgpackReader reader(rest().subspan(1));
-    MsgpackReader::StructForm form{};
+    msgpack::Reader reader(rest().subspan(1));
+    msgpack::Reader::StructForm form{};
     std::uint32_t fields = 0;
-    if (!reader.readStruct(form, fields) || form != MsgpackReader::StructForm::Map) {
+    if (!reader.readStruct(form, fields) || form != msgpack::Reader::StructForm::Map) {
         return;
     }
     std::string_view key;

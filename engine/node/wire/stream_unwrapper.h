@@ -94,7 +94,7 @@ private:
     std::size_t m_labelSize = 0;
     std::optional<std::size_t> m_keyIndex;
     /// Finds the end of the compress message.
-    MsgpackScanner m_scanner;
+    msgpack::Scanner m_scanner;
 };
 
 }  // namespace swimscope::wire

@@ -1,6 +1,7 @@
 #include <algorithm>
 
-#include "engine/node/app_protocols/limits.h"
+#include "engine/common/msgpack/writer.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/msgpack_json.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/replica_tracker.h"
@@ -12,10 +13,10 @@ namespace swimscope::products {
 
 namespace {
 
-using app_protocols::Field;
+using msgpack::Field;
 
-void packNotification(app_protocols::Packer& packer, const AlertmanagerNotification& entry) {
-    packer.writeFields(Field{"groupKey", entry.groupKey}, Field{"receiver", entry.receiver},
+void packNotification(msgpack::Writer& writer, const AlertmanagerNotification& entry) {
+    writer.writeFields(Field{"groupKey", entry.groupKey}, Field{"receiver", entry.receiver},
                        Field{"integration", entry.integration},
                        Field{"timestamp", formatRecordTime(entry.timestamp)},
                        Field{"firing", entry.firing}, Field{"resolved", entry.resolved});
@@ -24,16 +25,16 @@ void packNotification(app_protocols::Packer& packer, const AlertmanagerNotificat
 base::Bytes transcodePart(const AlertmanagerPart& part, AlertmanagerKey::Kind kind,
                           std::size_t maxRecords) {
     base::Bytes out;
-    app_protocols::Packer packer(out);
+    msgpack::Writer writer(out);
     const auto writeData = [&] {
         if (kind == AlertmanagerKey::Kind::Notifications) {
-            packRecords(packer, decodeNotifications(part.data, maxRecords), packNotification,
+            packRecords(writer, decodeNotifications(part.data, maxRecords), packNotification,
                         part.data);
         } else {
-            packer.writeBytes(part.data);
+            writer.writeBytes(part.data);
         }
     };
-    packer.writeFields(Field{"key", part.key}, Field{"data", writeData});
+    writer.writeFields(Field{"key", part.key}, Field{"data", writeData});
     return out;
 }
 
@@ -182,8 +183,8 @@ public:
                 return json::write(*value);
             }
         }
-        return app_protocols::msgpackToJson(
-            transcodePart(part, kind, app_protocols::findMaxDecodedRecords(message.size())));
+        return payload::msgpackToJson(
+            transcodePart(part, kind, payload::findMaxDecodedRecords(message.size())));
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "engine/common/base/format.h"
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 #include "engine/products/alertmanager/alertmanager_codec.h"
 #include "engine/products/alertmanager/alertmanager_records.h"
 
@@ -31,7 +31,7 @@ std::optional<SilenceMessage> parseSilenceMessage(base::BytesView bytes) {
     int matcherCount = 0;
     const auto isSmall = [&] {
         return matcherCount <= kMaxDescribedMatchers &&
-               message.records.size() <= app_protocols::findMaxDecodedRecords(bytes.size());
+               message.records.size() <= payload::findMaxDecodedRecords(bytes.size());
     };
     const base::Status status =
         forEachRecord<alertmanager::MeshSilencePb>(part->data, [&](const auto& record) {

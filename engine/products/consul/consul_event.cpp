@@ -1,6 +1,7 @@
 #include "engine/products/consul/consul_event.h"
 
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 
 namespace swimscope::products {
 
@@ -19,18 +20,18 @@ void appendFilter(const char* option, const std::string& filter, std::string& te
 
 void wrapConsulEvent(app_protocols::UserEvent& event, const std::string& id) {
     base::Bytes wrapped;
-    app_protocols::Packer packer(wrapped);
-    packer.writeMapHeader(event.payload.empty() ? 3 : 4);
-    packer.writeString("ID");
-    packer.writeString(id);
-    packer.writeString("n");
-    packer.writeString(event.name);
+    msgpack::Writer writer(wrapped);
+    writer.writeMapHeader(event.payload.empty() ? 3 : 4);
+    writer.writeString("ID");
+    writer.writeString(id);
+    writer.writeString("n");
+    writer.writeString(event.name);
     if (!event.payload.empty()) {
-        packer.writeString("p");
-        packer.writeBytes(event.payload);
+        writer.writeString("p");
+        writer.writeBytes(event.payload);
     }
-    packer.writeString("v");
-    packer.writeUint(kConsulEventVersion);
+    writer.writeString("v");
+    writer.writeUint(kConsulEventVersion);
     event.name.insert(0, kConsulEventPrefix);
     event.payload = std::move(wrapped);
     event.envelope =
@@ -38,7 +39,7 @@ void wrapConsulEvent(app_protocols::UserEvent& event, const std::string& id) {
 }
 
 void unwrapConsulEvent(app_protocols::UserEvent& event) {
-    using app_protocols::Field;
+    using msgpack::Field;
     if (!event.name.starts_with(kConsulEventPrefix)) {
         return;
     }
@@ -48,7 +49,7 @@ void unwrapConsulEvent(app_protocols::UserEvent& event) {
     std::string nodeFilter;
     std::string serviceFilter;
     std::string tagFilter;
-    app_protocols::Unpacker reader(event.payload);
+    msgpack::Unpacker reader(event.payload);
     const bool isValid = reader.readFields(Field{"ID", envelope.id}, Field{"n", name},
                                            Field{"p", payload}, Field{"nf", nodeFilter},
                                            Field{"sf", serviceFilter}, Field{"tf", tagFilter});

@@ -1,4 +1,5 @@
-#include "engine/node/app_protocols/limits.h"
+#include "engine/common/msgpack/writer.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/msgpack_json.h"
 #include "engine/products/dskit/ring_rules.h"
 #include "engine/products/future_timestamp.h"
@@ -8,11 +9,11 @@ namespace swimscope::products {
 
 namespace {
 
-using app_protocols::Field;
+using msgpack::Field;
 
-void packInstance(app_protocols::Packer& packer, const RingInstance& instance) {
+void packInstance(msgpack::Writer& writer, const RingInstance& instance) {
     const base::WallTime heartbeat{std::chrono::seconds(instance.heartbeat)};
-    packer.writeFields(Field{"id", instance.id}, Field{"address", instance.address},
+    writer.writeFields(Field{"id", instance.id}, Field{"address", instance.address},
                        Field{"state", instance.state}, Field{"zone", instance.zone},
                        Field{"heartbeat", formatRecordTime(heartbeat)},
                        Field{"tokens", instance.tokenCount});
@@ -20,13 +21,13 @@ void packInstance(app_protocols::Packer& packer, const RingInstance& instance) {
 
 base::Bytes transcodePair(const DskitPair& pair, std::size_t maxRecords) {
     base::Bytes out;
-    app_protocols::Packer packer(out);
+    msgpack::Writer writer(out);
     const auto writeValue = [&] {
-        packRecords(packer,
+        packRecords(writer,
                     pair.codec == kRingCodec ? decodeRing(pair.value, maxRecords) : std::nullopt,
                     packInstance, pair.value);
     };
-    packer.writeFields(Field{"key", pair.key}, Field{"codec", pair.codec},
+    writer.writeFields(Field{"key", pair.key}, Field{"codec", pair.codec},
                        Field{"deleted", pair.deleted}, Field{"value", writeValue});
     return out;
 }
@@ -80,8 +81,8 @@ public:
     }
 
     std::optional<std::string> convertToJson(base::BytesView message) const override {
-        return app_protocols::msgpackToJson(transcodePair(
-            *decodeDskitMessage(message), app_protocols::findMaxDecodedRecords(message.size())));
+        return payload::msgpackToJson(transcodePair(
+            *decodeDskitMessage(message), payload::findMaxDecodedRecords(message.size())));
     }
 
     void describeState(const StateCopies& copies, StateReport& report) const override {

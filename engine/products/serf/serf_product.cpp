@@ -51,7 +51,7 @@ std::optional<MessageDescription> SerfProduct::describeMessage(base::BytesView b
 }
 
 std::optional<std::string> SerfProduct::convertToJson(base::BytesView message) const {
-    return app_protocols::msgpackToJson(message.subspan(1));
+    return payload::msgpackToJson(message.subspan(1));
 }
 
 void SerfProduct::describeState(const StateCopies& copies, StateReport& report) const {

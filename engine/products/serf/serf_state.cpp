@@ -6,8 +6,8 @@
 
 #include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/products/protobuf_parse.h"
 #include "serf/serf.pb.h"
 
@@ -15,7 +15,7 @@ namespace swimscope::products {
 
 namespace {
 
-using app_protocols::Field;
+using msgpack::Field;
 
 /// The version is the Lamport time, and the value is a serf::EventRecordPb.
 constexpr std::string_view kSerfEventTable = "event";
@@ -28,7 +28,7 @@ void addSerfName(std::string_view name, std::uint64_t version, StateBuilder& out
 }
 
 /// Reads the events of one Lamport time.
-bool readSerfEventSlot(app_protocols::Unpacker& reader, StateBuilder& out,
+bool readSerfEventSlot(msgpack::Unpacker& reader, StateBuilder& out,
                        const std::function<void(app_protocols::UserEvent&)>& onEvent) {
     std::vector<app_protocols::UserEvent> events;
     const auto readEvents = [&] {
@@ -61,7 +61,7 @@ bool readSerfEventSlot(app_protocols::Unpacker& reader, StateBuilder& out,
             std::to_string(ltime) + ' ' + std::to_string(repetitions[value]++) + ' ' + value;
         out.selectTable(kSerfEventTable);
         out.add({key, ltime, value,
-                 app_protocols::containsKeys(event.payload) ? "" : base::asText(event.payload)});
+                 payload::containsKeys(event.payload) ? "" : base::asText(event.payload)});
     }
     return true;
 }
@@ -135,7 +135,7 @@ bool decodeSerfState(base::BytesView state, StateBuilder& out,
     if (!app_protocols::hasSerfType(state, app_protocols::SerfType::PushPull)) {
         return false;
     }
-    app_protocols::Unpacker reader(state.subspan(1));
+    msgpack::Unpacker reader(state.subspan(1));
     std::array<std::optional<std::uint64_t>, kSerfClocks.size()> clocks;
     const auto readClock = [&](std::size_t index) {
         return [&, index] { return reader.read(clocks[index].emplace()); };

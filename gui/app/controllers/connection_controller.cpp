@@ -393,7 +393,7 @@ void ConnectionController::rememberJoinConsent(const events::JoinPlan& plan,
         if (consent.meta || details.joinMeta != plan.meta) {
             details.joinMeta = consent.meta;
         }
-        if (details.joinMeta && app_protocols::containsKnownKeyInFields(*details.joinMeta)) {
+        if (details.joinMeta && payload::containsKnownKeyInFields(*details.joinMeta)) {
             details.joinMeta.reset();
         }
     });

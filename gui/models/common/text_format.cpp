@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "engine/monitor/diagnosis/status/formatting.h"
+#include "engine/node/app_protocols/display_tags.h"
 #include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/member_state.h"
@@ -118,8 +119,7 @@ QString TextFormat::age(base::Duration length, bool isStartTimeEstimated) {
 }
 
 QString TextFormat::preview(base::BytesView bytes, int maxChars) {
-    return translatePhrase(
-        app_protocols::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
+    return translatePhrase(payload::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
 }
 
 QString TextFormat::metadata(base::BytesView meta, int maxChars) {

@@ -63,7 +63,7 @@ public:
     /// the text has the form "more than 3 min 08 s".
     static QString age(base::Duration length, bool isStartTimeEstimated);
 
-    /// See app_protocols::previewPayload().
+    /// See payload::previewPayload().
     static QString preview(base::BytesView bytes, int maxChars);
 
     static QString metadata(base::BytesView meta, int maxChars);

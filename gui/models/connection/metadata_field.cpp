@@ -55,8 +55,8 @@ void setJsonField(json::Value& object, const json::Value& peer, std::string_view
 
 base::Bytes setMetadataField(base::BytesView meta, base::BytesView peerMeta, const std::string& key,
                              const std::string& text) {
-    using Source = app_protocols::PayloadSource;
-    const app_protocols::DecodedPayload peer = app_protocols::decodePayload(peerMeta);
+    using Source = payload::PayloadSource;
+    const payload::DecodedPayload peer = payload::decodePayload(peerMeta);
     const bool isTagMap = app_protocols::isTagMap(meta) || app_protocols::isTagMap(peerMeta);
     if (isTagMap || !peer.isStructured()) {
         app_protocols::Tags tags = app_protocols::readTags(meta);
@@ -71,10 +71,10 @@ base::Bytes setMetadataField(base::BytesView meta, base::BytesView peerMeta, con
         return encoded ? *encoded : base::toBytes(meta);
     }
 
-    json::Value fields = app_protocols::decodePayload(meta).value;
+    json::Value fields = payload::decodePayload(meta).value;
     setJsonField(fields, peer.value, key, text);
     // Only msgpack has values that JSON cannot represent.
-    Source source = app_protocols::toOuterSource(peerMeta).value_or(
+    Source source = payload::toOuterSource(peerMeta).value_or(
         Source{.syntax = Source::Syntax::Msgpack, .typeByte = peer.typeByte});
     source.text = json::write(fields);
     if (source.syntax == Source::Syntax::Json) {
@@ -84,7 +84,7 @@ base::Bytes setMetadataField(base::BytesView meta, base::BytesView peerMeta, con
     if (base::asText(meta).starts_with(app_protocols::kSwimscopeJsonPrefix)) {
         source.text.replace(0, 1, app_protocols::kSwimscopeJsonPrefix);
     }
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    const payload::EncodedPayload encoded = payload::encodePayload(source);
     return encoded.error.empty() ? encoded.bytes : base::toBytes(meta);
 }
 

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "engine/common/base/redactor.h"
-#include "engine/node/app_protocols/message_kind.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_tree.h"
 #include "gui/models/common/text_format.h"
@@ -162,11 +162,11 @@ QString SavedMessages::checkMessage(const OutgoingMessage& message) {
     if (message.payload.size() > kMaxPayloadBytes) {
         return tr("The payload is larger than 1 MiB. Send it from a file instead.");
     }
-    if (app_protocols::containsKeys(payload) || app_protocols::containsKnownKeyInFields(payload) ||
+    if (payload::containsKeys(payload) || payload::containsKnownKeyInFields(payload) ||
         base::containsKnownKey(message.name.toStdString())) {
         return tr("The message contains a gossip key.");
     }
-    if (app_protocols::containsKeyMask(base::asText(payload))) {
+    if (payload::containsKeyMask(base::asText(payload))) {
         return tr("The payload contains a row of asterisks, which is how a gossip key is masked.");
     }
     return {};

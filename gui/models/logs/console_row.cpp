@@ -19,7 +19,7 @@ QString decodeFieldsForSearch(base::BytesView payload) {
     if (payload.size() > kMaxSearchedBytes) {
         return {};
     }
-    const app_protocols::DecodedPayload decoded = app_protocols::decodePayloadTree(payload);
+    const payload::DecodedPayload decoded = payload::decodePayloadTree(payload);
     return decoded.isStructured()
                ? QString::fromStdString(json::write(decoded.value).substr(0, kMaxSearchedBytes))
                : QString();

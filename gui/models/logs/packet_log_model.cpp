@@ -98,7 +98,7 @@ QString previewProductMessage(base::BytesView payload, std::string_view productI
     if (payload.size() > kMaxRowMessageBytes) {
         return {};
     }
-    const app_protocols::DecodedPayload decoded = events::decodeMessage(payload, productId);
+    const payload::DecodedPayload decoded = events::decodeMessage(payload, productId);
     if (decoded.productFormat.empty() || !decoded.isStructured()) {
         return {};
     }
@@ -173,8 +173,8 @@ bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
     for (const base::BytesView payload : capture::listUserPayloads(packet)) {
         total += payload.size();
         if (total <= kMaxSearchDecodedBytes &&
-            term.matchesText(translatePhrase(
-                app_protocols::previewPayloadTree(payload, kSearchedPayloadChars)))) {
+            term.matchesText(
+                translatePhrase(payload::previewPayloadTree(payload, kSearchedPayloadChars)))) {
             return true;
         }
     }

@@ -48,26 +48,25 @@ std::string wrapInTextCall(const std::string& text) {
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
                                                std::string_view productId) {
-    const app_protocols::DecodedPayload decoded =
-        events::decodeMessage(toBytesView(payload), productId);
+    const payload::DecodedPayload decoded = events::decodeMessage(toBytesView(payload), productId);
     if (!decoded.isStructured()) {
         return std::nullopt;
     }
     const bool hasProductFields = !decoded.productFormat.empty();
     const std::string text = hasProductFields ? json::write(decoded.value, json::Layout::Indented)
-                                              : app_protocols::toSelfContainedText(
+                                              : payload::toSelfContainedText(
                                                     toBytesView(payload), json::Layout::Indented);
     return PayloadJson{translatePhrase(decoded.describeFormat()), QString::fromStdString(text)};
 }
 
 bool isLiteralText(const QByteArray& payload) {
-    const app_protocols::PayloadSource literal{.text = payload.toStdString()};
-    const auto source = app_protocols::readPayloadSource(literal.text);
+    const payload::PayloadSource literal{.text = payload.toStdString()};
+    const auto source = payload::readPayloadSource(literal.text);
     return base::isPrintableUtf8(toBytesView(payload)) && source && *source == literal;
 }
 
 QString markAsShortened(const std::string& text) {
-    const std::string call = app_protocols::namesPayloadFormat(text) ? text : wrapInTextCall(text);
+    const std::string call = payload::namesPayloadFormat(text) ? text : wrapInTextCall(text);
     return QString::fromStdString(call).chopped(1) + QStringLiteral("…");
 }
 
@@ -75,7 +74,7 @@ QString formatPayloadLine(base::BytesView payload, bool isShortened) {
     if (payload.empty()) {
         return {};
     }
-    std::string text = app_protocols::toSelfContainedText(payload);
+    std::string text = payload::toSelfContainedText(payload);
     if (text.find_first_of("\t\r\n") != std::string::npos) {
         text = wrapInTextCall(text);
     }

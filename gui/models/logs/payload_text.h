@@ -11,7 +11,7 @@ namespace swimscope::gui {
 struct PayloadJson {
     /// Name of the payload's format, such as "JSON", "msgpack" or "Serf user event".
     QString format;
-    /// The indented form of app_protocols::toSelfContainedText(), or the named fields of a
+    /// The indented form of payload::toSelfContainedText(), or the named fields of a
     /// product's message.
     QString text;
 };
@@ -23,10 +23,10 @@ std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
 /// Returns true if `send` and the composer would send `payload` unchanged if it were typed.
 bool isLiteralText(const QByteArray& payload);
 
-/// Marks a result of app_protocols::toSelfContainedText() as incomplete, so that it cannot be sent.
+/// Marks a result of payload::toSelfContainedText() as incomplete, so that it cannot be sent.
 QString markAsShortened(const std::string& text);
 
-/// Returns app_protocols::toSelfContainedText() without tabs and line breaks, for a copied row.
+/// Returns payload::toSelfContainedText() without tabs and line breaks, for a copied row.
 QString formatPayloadLine(base::BytesView payload, bool isShortened);
 
 /// Formats lines such as "0000  68 69 0a  hi." with `bytesPerLine` bytes each. `start` is the first

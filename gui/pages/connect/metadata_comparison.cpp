@@ -31,9 +31,8 @@ QString previewMetadata(base::BytesView meta) {
     if (app_protocols::isBareJsonMarker(base::asText(meta))) {
         return QStringLiteral("{}");
     }
-    return meta.empty()
-               ? MetadataComparison::tr("Empty")
-               : translatePhrase(app_protocols::previewPayload(meta, kMetadataPreviewChars));
+    return meta.empty() ? MetadataComparison::tr("Empty")
+                        : translatePhrase(payload::previewPayload(meta, kMetadataPreviewChars));
 }
 
 /// Returns the placeholder of a field that the local node lacks. An empty address or port is not
@@ -132,8 +131,8 @@ void MetadataComparison::setLocalMetadata(base::BytesView meta) {
             editor->setText(TextFormat::escapeForDisplay(localFields[key]));
         }
     }
-    const base::Phrase peerFormat = app_protocols::decodePayload(m_peerMeta).describeFormat();
-    const base::Phrase localFormat = app_protocols::decodePayload(meta).describeFormat();
+    const base::Phrase peerFormat = payload::decodePayload(m_peerMeta).describeFormat();
+    const base::Phrase localFormat = payload::decodePayload(meta).describeFormat();
     if (!meta.empty() && peerFormat != localFormat) {
         showNote(tr("The peer uses %1, but the local node uses %2.")
                      .arg(translatePhrase(peerFormat), translatePhrase(localFormat)),

@@ -15,7 +15,7 @@ public:
     struct Entry {
         /// Name of a user event or query.
         QString name;
-        app_protocols::PayloadSource payload;
+        payload::PayloadSource payload;
 
         bool operator==(const Entry&) const = default;
     };

@@ -312,7 +312,7 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
 }
 
 void MessageComposer::showOptionsForPayload(const QByteArray& payload) {
-    if (app_protocols::toJsonSource(toBytesView(payload))) {
+    if (payload::toJsonSource(toBytesView(payload))) {
         m_showOptions->setChecked(true);
     }
 }

@@ -16,8 +16,8 @@
 #include <utility>
 
 #include "engine/common/json/json.h"
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/invalid_source.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -42,14 +42,14 @@ constexpr int kTypeByteWidth = 56;
 /// Unlike QFileSystemWatcher, polling also works for a replaced file and on a network share.
 constexpr std::chrono::milliseconds kPayloadFilePollInterval{500};
 
-QString nameSyntax(app_protocols::PayloadSource::Syntax syntax) {
-    if (syntax == app_protocols::PayloadSource::Syntax::Json) {
+QString nameSyntax(payload::PayloadSource::Syntax syntax) {
+    if (syntax == payload::PayloadSource::Syntax::Json) {
         return QStringLiteral("JSON");
     }
-    return QString::fromStdString(std::string(app_protocols::syntaxName(syntax)));
+    return QString::fromStdString(std::string(payload::syntaxName(syntax)));
 }
 
-app_protocols::PayloadSource toLiteralSource(const app_protocols::PayloadSource& source) {
+payload::PayloadSource toLiteralSource(const payload::PayloadSource& source) {
     return {.text = source.text, .typeByte = source.typeByte, .sample = base::toBytes(source.text)};
 }
 
@@ -230,9 +230,9 @@ void PayloadEditor::showContextMenu(const QPoint& position) {
         QString::fromStdString(m_shown.text).left(character).toStdString().size();
     if (m_content.error.isEmpty() && !m_isTextOnly) {
         const auto readings =
-            app_protocols::listPayloadReadings(toBytesView(m_content.bytes), m_shown, offset);
+            payload::listPayloadReadings(toBytesView(m_content.bytes), m_shown, offset);
         menu->addSeparator();
-        for (const app_protocols::PayloadReading& reading : readings) {
+        for (const payload::PayloadReading& reading : readings) {
             const QString name = translatePhrase(reading.name).replace(u'&', QLatin1String("&&"));
             connect(menu->addAction(tr("Decode as %1").arg(name)), &QAction::triggered, this,
                     [this, source = reading.source] { decodeAs(source); });
@@ -255,7 +255,7 @@ QString PayloadEditor::addFormatToCopy(const QString& text) const {
     const bool isIndented = m_shown.syntax != Source::Syntax::Json && text.contains(u'\n');
     const auto layout = isIndented ? json::Layout::Indented : json::Layout::Compact;
     return QString::fromStdString(
-        app_protocols::toSelfContainedText(toBytesView(m_content.bytes), layout));
+        payload::toSelfContainedText(toBytesView(m_content.bytes), layout));
 }
 
 bool PayloadEditor::pasteAsNewPayload(const QString& text) {
@@ -263,14 +263,14 @@ bool PayloadEditor::pasteAsNewPayload(const QString& text) {
     if (!addsEncoding() || m_shown.sample.empty() || !isLiteralText(bytes)) {
         return false;
     }
-    const Source source = prepareSource(app_protocols::toReadableSource(toBytesView(bytes)));
+    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes)));
     replaceContent({.bytes = bytes, .source = source}, nullptr);
     return true;
 }
 
 void PayloadEditor::showReading(const Source& source) {
     const int position = m_text->verticalScrollBar()->value();
-    m_content.source = m_isExpanded ? app_protocols::indentSource(source) : source;
+    m_content.source = m_isExpanded ? payload::indentSource(source) : source;
     showSource(*m_content.source);
     m_text->verticalScrollBar()->setValue(position);
 }
@@ -281,13 +281,12 @@ PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
                                                                      : toLiteralSource(source);
     }
     const bool needsOuterForm = !m_usesFieldNotation && !source.sample.empty();
-    const base::Bytes bytes =
-        needsOuterForm ? app_protocols::encodePayload(source).bytes : base::Bytes();
-    std::optional<Source> shown = app_protocols::toOuterSource(bytes);
+    const base::Bytes bytes = needsOuterForm ? payload::encodePayload(source).bytes : base::Bytes();
+    std::optional<Source> shown = payload::toOuterSource(bytes);
     if (!shown || shown->syntax != source.syntax || shown->typeByte != source.typeByte) {
         shown = source;
     }
-    return m_isExpanded ? app_protocols::indentSource(*shown) : *shown;
+    return m_isExpanded ? payload::indentSource(*shown) : *shown;
 }
 
 void PayloadEditor::decodeAs(const Source& source) {
@@ -336,10 +335,10 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
     }
     const bool isTextView = input.syntax == Source::Syntax::Text;
     const bool canBeNotation = m_usesFieldNotation && (!isTextView || input.sample.empty());
-    const bool namesFormat = canBeNotation && app_protocols::namesPayloadFormat(input.text);
+    const bool namesFormat = canBeNotation && payload::namesPayloadFormat(input.text);
     Source source = input;
     if (namesFormat || (canBeNotation && isTextView)) {
-        const base::Result<Source> read = app_protocols::readPayloadSource(input.text);
+        const base::Result<Source> read = payload::readPayloadSource(input.text);
         if (!read) {
             content.error = translatePhrase(read.error().phrase());
             return content;
@@ -350,7 +349,7 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
             content.namedSyntax = read->syntax;
         }
     }
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+    const payload::EncodedPayload encoded = payload::encodePayload(source);
     content.bytes = toByteArray(encoded.bytes);
     content.error = translatePhrase(encoded.error);
     content.errorOffset = encoded.errorOffset;
@@ -416,7 +415,7 @@ QString PayloadEditor::inputError() const {
 void PayloadEditor::setPayload(const QByteArray& bytes) {
     m_content = {.bytes = bytes};
     m_text->verticalScrollBar()->setValue(0);
-    showReading(prepareSource(app_protocols::toReadableSource(toBytesView(bytes))));
+    showReading(prepareSource(payload::toReadableSource(toBytesView(bytes))));
 }
 
 void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
@@ -425,7 +424,7 @@ void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()
         setPayload(bytes);
         return;
     }
-    const Source source = prepareSource(app_protocols::toReadableSource(toBytesView(bytes)));
+    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes)));
     replaceContent({.bytes = bytes, .source = source},
                    std::make_unique<UndoCallbacks>(std::move(onUndo), std::move(onRedo)));
     m_text->moveCursor(QTextCursor::Start);
@@ -521,13 +520,13 @@ std::optional<PayloadEditor::Source> PayloadEditor::findSource(View view) const 
     }
     const base::BytesView bytes = toBytesView(m_content.bytes);
     if (view == Hex) {
-        return app_protocols::toHexSource(bytes);
+        return payload::toHexSource(bytes);
     }
     if (edited && edited->text.empty()) {
         return Source{.syntax = view == Text ? Source::Syntax::Text : Source::Syntax::Json,
                       .typeByte = edited->typeByte};
     }
-    return view == Text ? app_protocols::toTextSource(bytes) : app_protocols::toJsonSource(bytes);
+    return view == Text ? payload::toTextSource(bytes) : payload::toJsonSource(bytes);
 }
 
 QString PayloadEditor::checkView(View view) const {
@@ -536,14 +535,13 @@ QString PayloadEditor::checkView(View view) const {
     }
     if (!m_content.error.isEmpty()) {
         const bool canKeepAsText =
-            m_view == Json && view == Text && !app_protocols::hasNotationFragments(m_shown);
+            m_view == Json && view == Text && !payload::hasNotationFragments(m_shown);
         // Notation that names no format needs the encodings of the JSON view.
         const bool needsEncoding = m_view == Text && view == Json;
         return canKeepAsText || needsEncoding ? QString()
                                               : tr("Correct or remove the invalid input first");
     }
-    if (m_view == File &&
-        std::cmp_greater(m_content.bytes.size(), app_protocols::kMaxDecodedBytes)) {
+    if (m_view == File && std::cmp_greater(m_content.bytes.size(), payload::kMaxDecodedBytes)) {
         return tr("The file is too large to edit");
     }
     if (view == Hex || findSource(view)) {

@@ -70,8 +70,8 @@ public:
     void replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
                         std::function<void()> onRedo);
     /// Returns the input with its format. Nullopt for a file.
-    const std::optional<app_protocols::PayloadSource>& input() const { return m_content.source; }
-    void setInput(const app_protocols::PayloadSource& source);
+    const std::optional<payload::PayloadSource>& input() const { return m_content.source; }
+    void setInput(const payload::PayloadSource& source);
     /// Removes the text or the file, and keeps the format.
     void clear();
     /// Takes the payload from a regular file. payload() returns its content at the time of the
@@ -89,7 +89,7 @@ protected:
 
 private:
     enum View { Text, Hex, Json, File, ViewCount };
-    using Source = app_protocols::PayloadSource;
+    using Source = payload::PayloadSource;
 
     struct Content {
         QByteArray bytes{};

@@ -17,14 +17,14 @@ constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
 
 PayloadFile::Content encodeFileNotation(const QByteArray& bytes) {
     const std::string text = bytes.toStdString();
-    const auto source = app_protocols::readPayloadSource(text);
+    const auto source = payload::readPayloadSource(text);
     if (!source) {
         return {.error = translatePhrase(source.error().phrase()), .hasNotation = true};
     }
-    if (source->syntax == app_protocols::PayloadSource::Syntax::Text && source->text == text) {
+    if (source->syntax == payload::PayloadSource::Syntax::Text && source->text == text) {
         return {.bytes = bytes};
     }
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(*source);
+    const payload::EncodedPayload encoded = payload::encodePayload(*source);
     if (!encoded.error.empty()) {
         return {.error = translatePhrase(encoded.error), .hasNotation = true};
     }

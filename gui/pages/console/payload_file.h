@@ -22,7 +22,7 @@ public:
         /// True if the file is in the payload notation, even an invalid form of it.
         bool hasNotation = false;
         /// The format in which that notation was encoded.
-        std::optional<app_protocols::PayloadSource::Syntax> format{};
+        std::optional<payload::PayloadSource::Syntax> format{};
     };
 
     /// With `acceptsNotation`, the file is read as `send` reads its standard input. Otherwise its

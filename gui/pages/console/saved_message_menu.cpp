@@ -45,7 +45,7 @@ void SavedMessageMenu::fill() {
         QAction* item = addAction(text + u'\t' + summarize(saved.message), this,
                                   [this, saved] { Q_EMIT messageChosen(saved); });
         item->setToolTip(TextFormat::toolTip(translatePhrase(
-            app_protocols::previewPayloadTree(toBytesView(saved.message.payload), kPreviewChars))));
+            payload::previewPayloadTree(toBytesView(saved.message.payload), kPreviewChars))));
         if (!m_composer.isOffered(saved.message.delivery)) {
             setDisabledReason(*item,
                               tr("This cluster does not accept the message's delivery method"));
@@ -80,7 +80,7 @@ QString SavedMessageMenu::summarize(const OutgoingMessage& message) const {
     QStringList parts{
         m_composer.deliveryName(message.delivery),
         RowMenu::toItemText(*this, TextFormat::escapeName(message.name.toStdString())),
-        RowMenu::toItemText(*this, translatePhrase(app_protocols::previewPayloadTree(
+        RowMenu::toItemText(*this, translatePhrase(payload::previewPayloadTree(
                                        toBytesView(message.payload), kSummaryChars)))};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));

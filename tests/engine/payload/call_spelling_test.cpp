@@ -8,7 +8,7 @@
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 /// Returns the bytes that `send` would send, or its error.
@@ -103,4 +103,4 @@ TEST(CallSpelling, SendsOtherTextUnchanged) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

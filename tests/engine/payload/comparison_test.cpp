@@ -4,7 +4,7 @@
 
 #include "engine/common/base/checksum.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 /// Returns the lines of the differences, and checks that the digests agree with them.
@@ -236,7 +236,7 @@ TEST(PayloadComparison, ComparesNestedFields) {
 TEST(PayloadComparison, ComparesOtherPayloadsAsBytes) {
     EXPECT_EQ(diffPayloads("[1]", "text"), "not structured");
     // The poller computes this checksum for a state that it drops.
-    EXPECT_EQ(digestByValue(base::asBytes("text")), wire::crc32(base::asBytes("text")));
+    EXPECT_EQ(digestByValue(base::asBytes("text")), base::crc32(base::asBytes("text")));
     EXPECT_EQ(digestByValue({}), 0u);
 }
 
@@ -261,4 +261,4 @@ TEST(PayloadComparison, FindsOneDifferenceAmongManyEntriesAndLimitsTheLines) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

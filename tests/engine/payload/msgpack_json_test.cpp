@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "engine/common/base/random.h"
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 std::string jsonFromHex(std::string_view hex) {
@@ -57,4 +57,4 @@ TEST(MsgpackJson, OutputOfRandomInputIsBounded) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -5,7 +5,7 @@
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_codec.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 using SourceSyntax = PayloadSource::Syntax;
@@ -253,4 +253,4 @@ TEST(PayloadSource, EveryOtherReadingHasTheSameBytes) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

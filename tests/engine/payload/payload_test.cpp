@@ -6,7 +6,7 @@
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 base::Bytes parseHex(std::string_view hex) {
@@ -85,7 +85,7 @@ TEST(Payload, ShortPreviewDoesNotDecodeALargePayload) {
 }
 
 TEST(Payload, NeverShowsKeys) {
-    SerfQuery query;
+    app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
     query.payload = base::toBytes("0123456789abcdef");
     EXPECT_EQ(previewPayload(encode(query), 200).english(), "gossip keys (redacted)");
@@ -93,8 +93,9 @@ TEST(Payload, NeverShowsKeys) {
 }
 
 TEST(Payload, MetadataCanHaveATypeByte) {
-    EXPECT_EQ(readDisplayTags(base::asBytes("\x01{\"zone\":\"a\"}")), (Tags{{"zone", "a"}}));
+    EXPECT_EQ(app_protocols::readDisplayTags(base::asBytes("\x01{\"zone\":\"a\"}")),
+              (app_protocols::Tags{{"zone", "a"}}));
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

@@ -2,11 +2,11 @@
 
 #include "engine/common/base/random.h"
 #include "engine/common/base/redactor.h"
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 
-namespace swimscope::app_protocols {
+namespace swimscope::payload {
 namespace {
 
 std::string showFields(base::BytesView payload) {
@@ -245,4 +245,4 @@ TEST(PayloadTree, NeverRevealAKnownKey) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::payload

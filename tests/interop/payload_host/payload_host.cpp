@@ -13,8 +13,8 @@ namespace {
 
 constexpr std::size_t kUnlimitedChars = 1'000'000;
 
-app_protocols::PayloadSource openEditor(base::BytesView payload) {
-    return app_protocols::indentSource(app_protocols::toReadableSource(payload));
+payload::PayloadSource openEditor(base::BytesView payload) {
+    return payload::indentSource(payload::toReadableSource(payload));
 }
 
 std::string show(const std::string& view, base::BytesView payload) {
@@ -22,24 +22,24 @@ std::string show(const std::string& view, base::BytesView payload) {
         return openEditor(payload).text;
     }
     if (view == "preview") {
-        return app_protocols::previewPayloadTree(payload, kUnlimitedChars).english();
+        return payload::previewPayloadTree(payload, kUnlimitedChars).english();
     }
-    return app_protocols::toSelfContainedText(payload);
+    return payload::toSelfContainedText(payload);
 }
 
-std::string encode(const app_protocols::PayloadSource& source) {
-    const app_protocols::EncodedPayload encoded = app_protocols::encodePayload(source);
+std::string encode(const payload::PayloadSource& source) {
+    const payload::EncodedPayload encoded = payload::encodePayload(source);
     return encoded.error.empty() ? "ok " + base::toHex(encoded.bytes)
                                  : "error " + encoded.error.english();
 }
 
 std::string encodeText(const std::string& view, const base::Bytes& sample, std::string text) {
     if (view == "editor") {
-        app_protocols::PayloadSource source = openEditor(sample);
+        payload::PayloadSource source = openEditor(sample);
         source.text = std::move(text);
         return encode(source);
     }
-    const auto source = app_protocols::readPayloadSource(std::move(text), {.sample = sample});
+    const auto source = payload::readPayloadSource(std::move(text), {.sample = sample});
     return source ? encode(*source) : "error " + source.error();
 }
 

@@ -80,7 +80,7 @@ private:
         const std::size_t count = std::min(m_references.size(), kReferenceNodes);
         std::ranges::partial_sort(
             m_references, m_references.begin() + static_cast<std::ptrdiff_t>(count), {},
-            [](const auto* entry) { return wire::crc32(base::asBytes(entry->first)); });
+            [](const auto* entry) { return base::crc32(base::asBytes(entry->first)); });
         m_references.resize(count);
     }
 

@@ -17,7 +17,7 @@ namespace {
 
 std::string hashToFindingId(const std::string& key) {
     char id[9];
-    std::snprintf(id, sizeof id, "%08x", static_cast<unsigned>(wire::crc32(base::asBytes(key))));
+    std::snprintf(id, sizeof id, "%08x", static_cast<unsigned>(base::crc32(base::asBytes(key))));
     return id;
 }
 

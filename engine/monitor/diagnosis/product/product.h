@@ -54,8 +54,8 @@ public:
     /// Returns nullopt unless `bytes` is one of the product's user messages.
     virtual std::optional<MessageDescription> describeMessage(base::BytesView bytes) const;
     /// Converts a message that describeMessage() accepts to compact JSON, with at most
-    /// app_protocols::findMaxDecodedRecords() records. The message has at most
-    /// app_protocols::kMaxDecodedBytes.
+    /// payload::findMaxDecodedRecords() records. The message has at most
+    /// payload::kMaxDecodedBytes.
     virtual std::optional<std::string> convertToJson(base::BytesView message) const;
     /// Adds the product's tables for the Application state page and the `members` command.
     virtual void describeState(const StateCopies& copies, StateReport& report) const;

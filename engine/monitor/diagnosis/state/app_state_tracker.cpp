@@ -4,21 +4,21 @@
 #include <utility>
 
 #include "engine/monitor/diagnosis/limits.h"
-#include "engine/node/app_protocols/limits.h"
 #include "engine/payload/comparison.h"
+#include "engine/payload/limits.h"
 
 namespace swimscope::diagnosis {
 
 std::optional<StateVersion> identifyState(const poller::MemberView& view) {
     // The poller digests the bytes of a dropped state, but a smaller state is compared by value.
     if (view.omitted.isRestored ||
-        (view.partial && view.omitted.size <= app_protocols::kMaxDecodedBytes)) {
+        (view.partial && view.omitted.size <= payload::kMaxDecodedBytes)) {
         return std::nullopt;
     }
     if (view.omitted.size > 0) {
         return StateVersion{view.omitted.size, view.omitted.digest, view.receivedAt};
     }
-    return StateVersion{view.userState.size(), app_protocols::digestByValue(view.userState),
+    return StateVersion{view.userState.size(), payload::digestByValue(view.userState),
                         view.receivedAt};
 }
 

@@ -12,7 +12,7 @@ namespace swimscope::diagnosis {
 /// Identifies the content of one node's state, for an application that Swimscope cannot decode.
 struct StateVersion {
     std::size_t size = 0;
-    /// See app_protocols::digestByValue().
+    /// See payload::digestByValue().
     std::uint32_t digest = 0;
     /// When a poll first returned this content.
     base::Instant since{};

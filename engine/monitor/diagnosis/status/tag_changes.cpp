@@ -14,8 +14,7 @@ std::string formatTagValue(const std::string& value) {
 }
 
 std::string formatRawMetadata(base::BytesView meta) {
-    return formatTagValue(
-        app_protocols::previewPayload(meta, app_protocols::kMaxMetaBytes).english());
+    return formatTagValue(payload::previewPayload(meta, app_protocols::kMaxMetaBytes).english());
 }
 
 }  // namespace

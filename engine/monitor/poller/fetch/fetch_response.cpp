@@ -80,7 +80,7 @@ std::size_t readRows(wire::PushPullReader& reader, IdentityCache& identities,
 }
 
 std::string formatChecksum(base::BytesView bytes) {
-    const std::uint32_t checksum = wire::crc32(bytes);
+    const std::uint32_t checksum = base::crc32(bytes);
     base::Bytes bigEndian;
     for (const int shift : {24, 16, 8, 0}) {
         bigEndian.push_back(static_cast<std::uint8_t>(checksum >> shift));
@@ -106,7 +106,7 @@ FetchResponse parseFetchResponse(base::BytesView body, IdentityCache& identities
         response.userState = base::toBytes(state.first(std::min(state.size(), kMaxUserStateBytes)));
     } else {
         if (reader.isUserStateComplete()) {
-            response.omitted = {state.size(), wire::crc32(state)};
+            response.omitted = {state.size(), base::crc32(state)};
         }
         markPartial(
             response,

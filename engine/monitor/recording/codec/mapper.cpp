@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/node/app_protocols/message_kind.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::recording::codec {
 
@@ -55,7 +55,7 @@ bool Mapper::charge(std::uint64_t count, std::size_t size) {
 }
 
 std::size_t Mapper::redact(base::Bytes& payload) const {
-    if (!omitsPayloads() && !app_protocols::containsKeys(payload)) {
+    if (!omitsPayloads() && !payload::containsKeys(payload)) {
         return 0;
     }
     return std::exchange(payload, {}).size();

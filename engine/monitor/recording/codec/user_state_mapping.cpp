@@ -3,9 +3,9 @@
 #include "engine/common/base/redactor.h"
 #include "engine/monitor/recording/codec/list_mapping.h"
 #include "engine/monitor/recording/codec/mapping.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/wire/limits.h"
 #include "engine/payload/comparison.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::recording::codec {
 
@@ -24,7 +24,7 @@ void encodeRecords(Mapper& mapper, pb::List& pb, ListKind kind, std::size_t slot
     std::string bytes;
     for (const poller::StateRecord record : records) {
         const bool isOmitted =
-            mapper.omitsPayloads() || app_protocols::containsKeys(base::asBytes(record.payload));
+            mapper.omitsPayloads() || payload::containsKeys(base::asBytes(record.payload));
         message.set_key(base::maskKnownKeys(record.key));
         message.set_value(base::maskKnownKeys(record.value));
         message.set_payload(isOmitted ? std::string() : base::maskKnownKeys(record.payload));
@@ -110,11 +110,11 @@ void encodeUserState(Mapper& mapper, pb::UserState& pb, poller::MemberView& view
         pb.set_omitted_digest(view.omitted.digest);
     } else if (bytes.empty()) {
         return;
-    } else if (!mapper.omitsPayloads() && !app_protocols::containsKeys(bytes)) {
+    } else if (!mapper.omitsPayloads() && !payload::containsKeys(bytes)) {
         pb.set_bytes(convert(mapper, 0, bytes));
     } else if (!view.partial) {
         pb.set_omitted(std::min(bytes.size(), wire::kMaxStream));
-        pb.set_omitted_digest(app_protocols::digestByValue(bytes));
+        pb.set_omitted_digest(payload::digestByValue(bytes));
     }
 }
 

@@ -20,7 +20,7 @@ constexpr std::size_t kMaxStoryCaptions = 40;
 constexpr std::size_t kCaptionPayloadChars = 32;
 
 std::string quoteInCaption(const DemoMessage& message) {
-    return app_protocols::previewPayloadTree(message.content, kCaptionPayloadChars).english();
+    return payload::previewPayloadTree(message.content, kCaptionPayloadChars).english();
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "engine/node/app_protocols/serf/coordinate.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/wire/message_codec.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/payload/payload.h"
 
 namespace swimscope::session {
@@ -28,10 +29,10 @@ base::Phrase previewWithoutKeys(base::BytesView bytes) {
     if (bytes.size() > kMaxSamplePreviewBytes) {
         return base::phrase("({0})", base::formatSize(bytes.size()));
     }
-    if (app_protocols::containsKeys(bytes) || base::containsKnownKey(base::asText(bytes))) {
+    if (payload::containsKeys(bytes) || base::containsKnownKey(base::asText(bytes))) {
         return base::phrase("(gossip keys, withheld)");
     }
-    return app_protocols::previewPayload(bytes, kSamplePreviewChars);
+    return payload::previewPayload(bytes, kSamplePreviewChars);
 }
 
 base::Phrase previewAckPayload(base::BytesView payload) {
@@ -55,7 +56,7 @@ base::Phrase describeNamedPayload(const auto& message) {
 /// `message` must satisfy looksLikeSerfMessage(), which ensures that it can be decoded.
 base::Phrase describeQueuedSerfMessage(base::BytesView message) {
     using app_protocols::SerfType;
-    if (app_protocols::containsKeys(message)) {
+    if (payload::containsKeys(message)) {
         return previewWithoutKeys(message);
     }
     const base::BytesView body = message.subspan(1);

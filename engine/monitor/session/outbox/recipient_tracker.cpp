@@ -9,9 +9,9 @@
 #include "engine/monitor/diagnosis/summary/headline.h"
 #include "engine/monitor/poller/limits.h"
 #include "engine/monitor/session/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/serf/serf_state_codec.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::session {
 
@@ -397,7 +397,7 @@ events::MessageId RecipientTracker::handleQueryReply(const app_protocols::QueryR
     Recipient& recipient = message.addRecipient(reply.node);
     message.addEvidence(reply.node, reply.isAck ? Evidence::Acknowledged : Evidence::Responded,
                         reply.elapsed);
-    if (!reply.isAck && !app_protocols::containsKeys(reply.payload)) {
+    if (!reply.isAck && !payload::containsKeys(reply.payload)) {
         // A known key could no longer be masked after the cut.
         const std::string masked = base::maskKnownKeys(base::asText(reply.payload));
         recipient.result.response =

@@ -1,6 +1,6 @@
 #include "engine/monitor/session/outbox/sent_message.h"
 
-#include "engine/node/app_protocols/message_kind.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::session {
 
@@ -35,7 +35,7 @@ std::optional<events::MessageRecord> describeSentMessage(swim::CommandId id,
         return std::nullopt;
     }
     sent.header = std::move(header);
-    if (app_protocols::containsKeys(payload)) {
+    if (payload::containsKeys(payload)) {
         sent.omitted = payload.size();
     } else {
         sent.payload = base::toBytes(payload);

@@ -4,7 +4,9 @@
 #include <cmath>
 #include <numeric>
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/limits.h"
 
 namespace swimscope::app_protocols {
@@ -88,9 +90,11 @@ std::optional<Coordinate> restoreCoordinate(std::span<const std::int64_t> steps)
 
 base::Bytes encodeAckPayload(const Coordinate& coordinate) {
     base::Bytes out{kPingVersion};
-    Packer packer(out);
-    packer.writeFields(Field{"Adjustment", coordinate.adjustment}, Field{"Error", coordinate.error},
-                       Field{"Height", coordinate.height}, Field{"Vec", coordinate.vec});
+    msgpack::Writer writer(out);
+    writer.writeFields(msgpack::Field{"Adjustment", coordinate.adjustment},
+                       msgpack::Field{"Error", coordinate.error},
+                       msgpack::Field{"Height", coordinate.height},
+                       msgpack::Field{"Vec", coordinate.vec});
     return out;
 }
 
@@ -100,16 +104,17 @@ base::Result<Coordinate> decodeAckPayload(base::BytesView payload) {
     }
     Coordinate coordinate;
     coordinate.vec.clear();
-    Unpacker reader(payload.subspan(1));
+    msgpack::Unpacker reader(payload.subspan(1));
     const auto readVector = [&] {
         return reader.readArray([&] {
             return coordinate.vec.size() < kDimensions &&
                    reader.read(coordinate.vec.emplace_back());
         });
     };
-    const bool ok = reader.readFields(Field{"Adjustment", coordinate.adjustment},
-                                      Field{"Error", coordinate.error},
-                                      Field{"Height", coordinate.height}, Field{"Vec", readVector});
+    const bool ok = reader.readFields(msgpack::Field{"Adjustment", coordinate.adjustment},
+                                      msgpack::Field{"Error", coordinate.error},
+                                      msgpack::Field{"Height", coordinate.height},
+                                      msgpack::Field{"Vec", readVector});
     if (!ok || !isFinite(coordinate)) {
         return base::Error{base::phrase("malformed network coordinate")};
     }

@@ -2,7 +2,9 @@
 
 #include <chrono>
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/member_role.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
@@ -51,14 +53,14 @@ base::Bytes encodeAddressResponse(const SerfQuery& query, const std::string& nam
     response.ltime = query.ltime;
     response.id = query.id;
     response.payload = {static_cast<std::uint8_t>(SerfType::ConflictResponse)};
-    Packer packer(response.payload);
-    packer.writeMapHeader(3);
-    packer.writeString("Addr");
-    packer.writeBytes(address.ip.bytes());
-    packer.writeString("Name");
-    packer.writeString(name);
-    packer.writeString("Port");
-    packer.writeUint(address.port);
+    msgpack::Writer writer(response.payload);
+    writer.writeMapHeader(3);
+    writer.writeString("Addr");
+    writer.writeBytes(address.ip.bytes());
+    writer.writeString("Name");
+    writer.writeString(name);
+    writer.writeString("Port");
+    writer.writeUint(address.port);
     return encode(response);
 }
 
@@ -72,7 +74,7 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
     }
     SerfMemberAddress member;
     base::Bytes ip;
-    Unpacker reader(base::BytesView(response->payload).subspan(1));
+    msgpack::Unpacker reader(base::BytesView(response->payload).subspan(1));
     Tags tags;
     const auto readTags = [&] {
         return reader.readMap([&](std::string_view tag) {
@@ -80,9 +82,10 @@ std::optional<SerfMemberAddress> decodeAddressResponse(base::BytesView message) 
         });
     };
     std::int64_t status = 0;
-    const bool ok = reader.readFields(Field{"Addr", ip}, Field{"Name", member.name},
-                                      Field{"Port", member.address.port}, Field{"Status", status},
-                                      Field{"Tags", readTags});
+    const bool ok =
+        reader.readFields(msgpack::Field{"Addr", ip}, msgpack::Field{"Name", member.name},
+                          msgpack::Field{"Port", member.address.port},
+                          msgpack::Field{"Status", status}, msgpack::Field{"Tags", readTags});
     const auto known = base::IpAddress::fromBytes(ip);
     const bool hasValidIp = known && (known->isV4() || known->isV6());
     if (!ok || member.name.empty() || !hasValidIp) {

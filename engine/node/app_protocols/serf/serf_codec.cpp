@@ -4,7 +4,9 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/limits.h"
 
 namespace swimscope::app_protocols {
@@ -27,71 +29,75 @@ base::Error malformedError(SerfType type) {
                          std::string_view(serfTypeName(static_cast<std::uint8_t>(type))))};
 }
 
-bool readFilters(Unpacker& reader, std::vector<base::Bytes>& filters) {
+bool readFilters(msgpack::Unpacker& reader, std::vector<base::Bytes>& filters) {
     return reader.readArray(
         [&] { return filters.size() < kMaxFilters && reader.read(filters.emplace_back()); });
 }
 
-void writeFilters(Packer& packer, const std::vector<base::Bytes>& filters) {
+void writeFilters(msgpack::Writer& writer, const std::vector<base::Bytes>& filters) {
     if (filters.empty()) {
-        packer.writeNil();
+        writer.writeNil();
         return;
     }
-    packer.writeArrayHeader(filters.size());
+    writer.writeArrayHeader(filters.size());
     for (const base::Bytes& filter : filters) {
-        packer.writeBytes(filter);
+        writer.writeBytes(filter);
     }
 }
 
 // The fields of each message, sorted by key. `message` is const when it is being encoded.
 
 auto joinFields(auto& message) {
-    return std::tuple(Field{"LTime", message.ltime}, Field{"Node", message.node});
+    return std::tuple(msgpack::Field{"LTime", message.ltime}, msgpack::Field{"Node", message.node});
 }
 
 auto leaveFields(auto& message) {
-    return std::tuple(Field{"LTime", message.ltime}, Field{"Node", message.node},
-                      Field{"Prune", message.prune});
+    return std::tuple(msgpack::Field{"LTime", message.ltime}, msgpack::Field{"Node", message.node},
+                      msgpack::Field{"Prune", message.prune});
 }
 
 auto userEventFields(auto& message) {
-    return std::tuple(Field{"CC", message.coalesce}, Field{"LTime", message.ltime},
-                      Field{"Name", message.name}, Field{"Payload", message.payload});
+    return std::tuple(msgpack::Field{"CC", message.coalesce},
+                      msgpack::Field{"LTime", message.ltime}, msgpack::Field{"Name", message.name},
+                      msgpack::Field{"Payload", message.payload});
 }
 
 /// `filters` is the callback that reads or writes `message.filters`.
 auto queryFields(auto& message, auto filters) {
-    return std::tuple(Field{"Addr", message.addr}, Field{"Filters", std::move(filters)},
-                      Field{"Flags", message.flags}, Field{"ID", message.id},
-                      Field{"LTime", message.ltime}, Field{"Name", message.name},
-                      Field{"Payload", message.payload}, Field{"Port", message.port},
-                      Field{"RelayFactor", message.relayFactor},
-                      Field{"SourceNode", message.sourceNode}, Field{"Timeout", message.timeoutNs});
+    return std::tuple(
+        msgpack::Field{"Addr", message.addr}, msgpack::Field{"Filters", std::move(filters)},
+        msgpack::Field{"Flags", message.flags}, msgpack::Field{"ID", message.id},
+        msgpack::Field{"LTime", message.ltime}, msgpack::Field{"Name", message.name},
+        msgpack::Field{"Payload", message.payload}, msgpack::Field{"Port", message.port},
+        msgpack::Field{"RelayFactor", message.relayFactor},
+        msgpack::Field{"SourceNode", message.sourceNode},
+        msgpack::Field{"Timeout", message.timeoutNs});
 }
 
 auto queryResponseFields(auto& message) {
-    return std::tuple(Field{"Flags", message.flags}, Field{"From", message.from},
-                      Field{"ID", message.id}, Field{"LTime", message.ltime},
-                      Field{"Payload", message.payload});
+    return std::tuple(msgpack::Field{"Flags", message.flags}, msgpack::Field{"From", message.from},
+                      msgpack::Field{"ID", message.id}, msgpack::Field{"LTime", message.ltime},
+                      msgpack::Field{"Payload", message.payload});
 }
 
 auto destinationFields(auto& message) {
-    return std::tuple(Field{"IP", message.destAddr}, Field{"Port", message.destPort},
-                      Field{"Zone", message.zone});
+    return std::tuple(msgpack::Field{"IP", message.destAddr},
+                      msgpack::Field{"Port", message.destPort},
+                      msgpack::Field{"Zone", message.zone});
 }
 
-void packFields(Packer& packer, const auto& fields) {
-    std::apply([&](const auto&... each) { packer.writeFields(each...); }, fields);
+void packFields(msgpack::Writer& writer, const auto& fields) {
+    std::apply([&](const auto&... each) { writer.writeFields(each...); }, fields);
 }
 
-bool unpackFields(Unpacker& reader, const auto& fields) {
+bool unpackFields(msgpack::Unpacker& reader, const auto& fields) {
     return std::apply([&](const auto&... each) { return reader.readFields(each...); }, fields);
 }
 
 base::Bytes encodeMessage(SerfType type, const auto& fields) {
     base::Bytes out = startMessage(type);
-    Packer packer(out);
-    packFields(packer, fields);
+    msgpack::Writer writer(out);
+    packFields(writer, fields);
     return out;
 }
 
@@ -111,8 +117,8 @@ base::Bytes encode(const SerfUserEvent& message) {
 
 base::Bytes encode(const SerfQuery& message) {
     base::Bytes out = startMessage(SerfType::Query);
-    Packer packer(out);
-    packFields(packer, queryFields(message, [&] { writeFilters(packer, message.filters); }));
+    msgpack::Writer writer(out);
+    packFields(writer, queryFields(message, [&] { writeFilters(writer, message.filters); }));
     return out;
 }
 
@@ -122,7 +128,7 @@ base::Bytes encode(const SerfQueryResponse& message) {
 
 base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
     SerfJoin message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     if (!unpackFields(reader, joinFields(message))) {
         return malformedError(SerfType::Join);
     }
@@ -131,7 +137,7 @@ base::Result<SerfJoin> decodeSerfJoin(base::BytesView body) {
 
 base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
     SerfLeave message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     if (!unpackFields(reader, leaveFields(message))) {
         return malformedError(SerfType::Leave);
     }
@@ -140,7 +146,7 @@ base::Result<SerfLeave> decodeSerfLeave(base::BytesView body) {
 
 base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
     SerfUserEvent message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     if (!unpackFields(reader, userEventFields(message))) {
         return malformedError(SerfType::UserEvent);
     }
@@ -149,7 +155,7 @@ base::Result<SerfUserEvent> decodeSerfUserEvent(base::BytesView body) {
 
 base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
     SerfQuery message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     const auto filters = [&] { return readFilters(reader, message.filters); };
     if (!unpackFields(reader, queryFields(message, filters))) {
         return malformedError(SerfType::Query);
@@ -159,7 +165,7 @@ base::Result<SerfQuery> decodeSerfQuery(base::BytesView body) {
 
 base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
     SerfQueryResponse message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     if (!unpackFields(reader, queryResponseFields(message))) {
         return malformedError(SerfType::QueryResponse);
     }
@@ -168,9 +174,10 @@ base::Result<SerfQueryResponse> decodeSerfQueryResponse(base::BytesView body) {
 
 base::Result<SerfRelay> decodeSerfRelay(base::BytesView body) {
     SerfRelay message;
-    Unpacker reader(body);
+    msgpack::Unpacker reader(body);
     const auto destination = [&] { return unpackFields(reader, destinationFields(message)); };
-    if (!reader.readFields(Field{"DestAddr", destination}, Field{"DestName", message.destName})) {
+    if (!reader.readFields(msgpack::Field{"DestAddr", destination},
+                           msgpack::Field{"DestName", message.destName})) {
         return malformedError(SerfType::Relay);
     }
     message.inner = base::toBytes(reader.remainingBytes());

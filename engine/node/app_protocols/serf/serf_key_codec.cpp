@@ -1,21 +1,24 @@
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 
 namespace swimscope::app_protocols {
 
 base::Bytes encode(const SerfKeyResponse& message) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::KeyResponse)};
-    Packer packer(out);
+    msgpack::Writer writer(out);
     const auto writeKeys = [&] {
         if (message.keys.empty()) {
-            packer.writeNil();
+            writer.writeNil();
         } else {
-            packer.writeArray(message.keys);
+            writer.writeArray(message.keys);
         }
     };
-    packer.writeFields(Field{"Keys", writeKeys}, Field{"Message", message.message},
-                       Field{"PrimaryKey", message.primaryKey}, Field{"Result", message.result});
+    writer.writeFields(
+        msgpack::Field{"Keys", writeKeys}, msgpack::Field{"Message", message.message},
+        msgpack::Field{"PrimaryKey", message.primaryKey}, msgpack::Field{"Result", message.result});
     return out;
 }
 
@@ -24,8 +27,8 @@ base::Result<SerfKeyRequest> decodeSerfKeyRequest(base::BytesView payload) {
     if (!hasSerfType(payload, SerfType::KeyRequest)) {
         return base::Error{base::phrase("the payload is not a Serf key request")};
     }
-    Unpacker reader(payload.subspan(1));
-    if (!reader.readFields(Field{"Key", message.key})) {
+    msgpack::Unpacker reader(payload.subspan(1));
+    if (!reader.readFields(msgpack::Field{"Key", message.key})) {
         return base::Error{base::phrase("malformed Serf key request")};
     }
     return message;

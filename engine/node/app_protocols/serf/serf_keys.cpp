@@ -4,15 +4,12 @@
 
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::app_protocols {
 
 namespace {
 
-constexpr std::string_view kInstall = "_serf_install-key";
-constexpr std::string_view kUse = "_serf_use-key";
-constexpr std::string_view kRemove = "_serf_remove-key";
-constexpr std::string_view kList = "_serf_list-keys";
 /// Every packet that fails to decrypt is tried with each key. A rotation needs two or three.
 constexpr std::size_t kMaxInstalledKeys = 64;
 
@@ -53,7 +50,7 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
                              const wire::Keyring& ring) {
     const auto keys = ring.keys();
     const bool known = std::find(keys.begin(), keys.end(), key) != keys.end();
-    if (name == kInstall) {
+    if (name == payload::kInstallKeyQuery) {
         if (!known && keys.size() >= kMaxInstalledKeys) {
             return makeFailure("the keyring is full");
         }
@@ -61,7 +58,7 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
         return fits ? makeSuccess(swim::KeyAdd{key})
                     : makeFailure("key size must be 16, 24 or 32 bytes");
     }
-    if (name == kUse) {
+    if (name == payload::kUseKeyQuery) {
         return known ? makeSuccess(swim::KeyUse{key})
                      : makeFailure("the key is not in the keyring");
     }
@@ -73,17 +70,12 @@ KeyQueryResult modifyKeyring(std::string_view name, const base::Bytes& key,
 
 }  // namespace
 
-bool isKeyQuery(std::string_view name) {
-    const bool changesKeyring = name == kInstall || name == kUse || name == kRemove;
-    return changesKeyring || name == kList;
-}
-
 KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
                               const wire::Keyring* ring) {
     if (ring == nullptr || ring->empty()) {
         return makeFailure("encryption is not enabled");
     }
-    if (name == kList) {
+    if (name == payload::kListKeysQuery) {
         return listKeys(*ring);
     }
     const auto request = decodeSerfKeyRequest(payload);

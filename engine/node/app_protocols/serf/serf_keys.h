@@ -9,9 +9,6 @@
 
 namespace swimscope::app_protocols {
 
-/// Returns true for the four gossip key queries, whose payloads must never be displayed.
-bool isKeyQuery(std::string_view name);
-
 struct KeyQueryResult {
     SerfKeyResponse response;
     /// Command to run on the local node before the response is sent.

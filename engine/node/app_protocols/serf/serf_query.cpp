@@ -1,18 +1,20 @@
 #include "engine/node/app_protocols/serf/serf_query.h"
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/serf/serf_address_lookup.h"
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
 #include "engine/node/app_protocols/serf/serf_keys.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::app_protocols {
 
 namespace {
 
 bool matchesNodeFilter(base::BytesView names, std::string_view node) {
-    Unpacker reader(names);
+    msgpack::Unpacker reader(names);
     bool selected = false;
     std::size_t count = 0;
     const bool ok = reader.readArray([&] {
@@ -53,8 +55,9 @@ bool matchesExpression(std::string_view expression, std::string_view value) {
 bool matchesTagFilter(base::BytesView filter, const Tags& tags) {
     std::string expression;
     std::string tag;
-    Unpacker reader(filter);
-    const bool ok = reader.readFields(Field{"Expr", expression}, Field{"Tag", tag});
+    msgpack::Unpacker reader(filter);
+    const bool ok =
+        reader.readFields(msgpack::Field{"Expr", expression}, msgpack::Field{"Tag", tag});
     const auto found = tags.find(tag);
     return ok && matchesExpression(expression, found == tags.end() ? "" : found->second);
 }
@@ -113,7 +116,7 @@ bool SerfQueries::handleQuery(base::BytesView bytes, const Tags& tags) {
     }
     const bool isSelected = matchesFilters(*query, m_nodeName, tags);
     const bool isAcked = isSelected && (query->flags & kSerfFlagAck) != 0;
-    const bool hasKey = isKeyQuery(query->name);
+    const bool hasKey = payload::isKeyQuery(query->name);
     m_output.events.emplace_back(
         QueryReceived{.name = base::truncateText(query->name, kMaxDisplayedText),
                       .from = base::truncateText(query->sourceNode, kMaxDisplayedText),

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/field.h"
+#include "engine/common/msgpack/writer.h"
 #include "engine/node/app_protocols/limits.h"
-#include "engine/node/app_protocols/message_kind.h"
+#include "engine/payload/gossip_keys.h"
 
 namespace swimscope::app_protocols {
 
@@ -27,13 +28,14 @@ std::string makeExactExpression(std::string_view text) {
 
 base::Bytes encodeNodeFilter(const std::vector<std::string>& names) {
     base::Bytes out{0};
-    Packer(out).writeArray(names);
+    msgpack::Writer(out).writeArray(names);
     return out;
 }
 
 base::Bytes encodeTagFilter(std::string_view expression, std::string_view tag) {
     base::Bytes out{1};
-    Packer(out).writeFields(Field{"Expr", expression}, Field{"Tag", tag});
+    msgpack::Writer(out).writeFields(msgpack::Field{"Expr", expression},
+                                     msgpack::Field{"Tag", tag});
     return out;
 }
 
@@ -86,7 +88,7 @@ void SerfQueryTracker::handleResponse(base::Instant now, SerfQueryResponse respo
     }
     wasReceived = true;
     QueryResponse event{query.command, std::move(response.from), isAck, now - query.sentAt};
-    if (!isAck && containsKeys(response.payload)) {
+    if (!isAck && payload::containsKeys(response.payload)) {
         event.omitted = response.payload.size();
     } else if (!isAck) {
         event.payload = std::move(response.payload);

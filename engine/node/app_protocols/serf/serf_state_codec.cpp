@@ -1,26 +1,29 @@
 #include "engine/node/app_protocols/serf/serf_state_codec.h"
 
+#include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
+#include "engine/common/msgpack/writer.h"
 
 namespace swimscope::app_protocols {
 
 namespace {
 
-void writeSlot(Packer& packer, const std::optional<SerfEventSlot>& slot) {
+void writeSlot(msgpack::Writer& writer, const std::optional<SerfEventSlot>& slot) {
     if (!slot) {
-        packer.writeNil();
+        writer.writeNil();
         return;
     }
     const auto writeEvents = [&] {
-        packer.writeArrayHeader(slot->events.size());
+        writer.writeArrayHeader(slot->events.size());
         for (const SerfSlotEvent& event : slot->events) {
-            packer.writeFields(Field{"Name", event.name}, Field{"Payload", event.payload});
+            writer.writeFields(msgpack::Field{"Name", event.name},
+                               msgpack::Field{"Payload", event.payload});
         }
     };
-    packer.writeFields(Field{"Events", writeEvents}, Field{"LTime", slot->ltime});
+    writer.writeFields(msgpack::Field{"Events", writeEvents}, msgpack::Field{"LTime", slot->ltime});
 }
 
-bool readSlot(Unpacker& reader, std::optional<SerfEventSlot>& slot) {
+bool readSlot(msgpack::Unpacker& reader, std::optional<SerfEventSlot>& slot) {
     if (reader.takeNil()) {
         return true;
     }
@@ -28,13 +31,15 @@ bool readSlot(Unpacker& reader, std::optional<SerfEventSlot>& slot) {
     const auto readEvents = [&] {
         return reader.readArray([&] {
             SerfSlotEvent& event = slot->events.emplace_back();
-            return reader.readFields(Field{"Name", event.name}, Field{"Payload", event.payload});
+            return reader.readFields(msgpack::Field{"Name", event.name},
+                                     msgpack::Field{"Payload", event.payload});
         });
     };
-    return reader.readFields(Field{"Events", readEvents}, Field{"LTime", slot->ltime});
+    return reader.readFields(msgpack::Field{"Events", readEvents},
+                             msgpack::Field{"LTime", slot->ltime});
 }
 
-bool readState(Unpacker& reader, SerfPushPull& state) {
+bool readState(msgpack::Unpacker& reader, SerfPushPull& state) {
     const auto readSlots = [&] {
         return reader.readArray([&] { return readSlot(reader, state.events.emplace_back()); });
     };
@@ -43,34 +48,36 @@ bool readState(Unpacker& reader, SerfPushPull& state) {
             return reader.read(state.statusLTimes[std::string(name)]);
         });
     };
-    return reader.readFields(Field{"EventLTime", state.eventLTime}, Field{"Events", readSlots},
-                             Field{"LTime", state.ltime}, Field{"LeftMembers", state.leftMembers},
-                             Field{"QueryLTime", state.queryLTime},
-                             Field{"StatusLTimes", readStatusTimes});
+    return reader.readFields(
+        msgpack::Field{"EventLTime", state.eventLTime}, msgpack::Field{"Events", readSlots},
+        msgpack::Field{"LTime", state.ltime}, msgpack::Field{"LeftMembers", state.leftMembers},
+        msgpack::Field{"QueryLTime", state.queryLTime},
+        msgpack::Field{"StatusLTimes", readStatusTimes});
 }
 
 }  // namespace
 
 base::Bytes encode(const SerfPushPull& state) {
     base::Bytes out{static_cast<std::uint8_t>(SerfType::PushPull)};
-    Packer packer(out);
+    msgpack::Writer writer(out);
     const auto writeSlots = [&] {
-        packer.writeArrayHeader(state.events.size());
+        writer.writeArrayHeader(state.events.size());
         for (const auto& slot : state.events) {
-            writeSlot(packer, slot);
+            writeSlot(writer, slot);
         }
     };
     const auto writeStatusTimes = [&] {
-        packer.writeMapHeader(state.statusLTimes.size());
+        writer.writeMapHeader(state.statusLTimes.size());
         for (const auto& [name, ltime] : state.statusLTimes) {
-            packer.writeString(name);
-            packer.writeUint(ltime);
+            writer.writeString(name);
+            writer.writeUint(ltime);
         }
     };
-    packer.writeFields(Field{"EventLTime", state.eventLTime}, Field{"Events", writeSlots},
-                       Field{"LTime", state.ltime}, Field{"LeftMembers", state.leftMembers},
-                       Field{"QueryLTime", state.queryLTime},
-                       Field{"StatusLTimes", writeStatusTimes});
+    writer.writeFields(msgpack::Field{"EventLTime", state.eventLTime},
+                       msgpack::Field{"Events", writeSlots}, msgpack::Field{"LTime", state.ltime},
+                       msgpack::Field{"LeftMembers", state.leftMembers},
+                       msgpack::Field{"QueryLTime", state.queryLTime},
+                       msgpack::Field{"StatusLTimes", writeStatusTimes});
     return out;
 }
 
@@ -79,7 +86,7 @@ base::Result<SerfPushPull> decodeSerfPushPull(base::BytesView state) {
     if (!hasSerfType(state, SerfType::PushPull)) {
         return base::Error{base::phrase("the user state is not a Serf state")};
     }
-    Unpacker reader(state.subspan(1));
+    msgpack::Unpacker reader(state.subspan(1));
     if (!readState(reader, decoded)) {
         return base::Error{base::phrase("malformed Serf state")};
     }

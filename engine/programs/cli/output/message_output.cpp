@@ -6,7 +6,7 @@
 #include "engine/common/base/redactor.h"
 #include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/monitor/events/payload_decoder.h"
-#include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 #include "engine/products/products.h"
@@ -93,14 +93,14 @@ std::string formatMessageContent(const events::MessageRecord& message, bool isCo
     const std::size_t limit = kMessagePreviewChars + (isComplete ? 4 * payload.size() : 0);
     const bool isText =
         !payload.empty() && base::isPrintableUtf8(payload) && message.header->format.empty();
-    if (!isText || app_protocols::previewPayloadTree(payload, limit) !=
-                       app_protocols::previewPayload(payload, limit)) {
+    if (!isText ||
+        payload::previewPayloadTree(payload, limit) != payload::previewPayload(payload, limit)) {
         return printable(events::previewMessage(message, limit).english());
     }
     // A preview would normalize the whitespace.
     const std::string_view literal = base::asText(payload);
-    std::string content = app_protocols::toSelfContainedText(payload);
-    const bool isJson = app_protocols::decodePayload(payload).isStructured();
+    std::string content = payload::toSelfContainedText(payload);
+    const bool isJson = payload::decodePayload(payload).isStructured();
     // Printed text must survive a paste into a shell or the console. Both remove one pair of
     // quotes, unless the text has further quotes or backslashes.
     const bool isAmbiguous =
@@ -192,8 +192,7 @@ void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
     JsonLine decoded;
     // A message can arrive before the first member list has identified the product.
     const diagnosis::Product* product = &products::all().find(message.header->productId);
-    if (message.header->productId.empty() &&
-        message.payload->size() <= app_protocols::kMaxDecodedBytes) {
+    if (message.header->productId.empty() && message.payload->size() <= payload::kMaxDecodedBytes) {
         product = products::all().findByMessage(*message.payload);
     }
     if (!diagnosis::Recipient{product}.checkWritable()) {
@@ -204,11 +203,11 @@ void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
             return;
         }
     }
-    const auto source = app_protocols::toOuterSource(*message.payload);
+    const auto source = payload::toOuterSource(*message.payload);
     if (!source) {
         return;
     }
-    decoded.add("format", app_protocols::syntaxName(source->syntax)).add("text", source->text);
+    decoded.add("format", payload::syntaxName(source->syntax)).add("text", source->text);
     if (source->typeByte) {
         decoded.add("typeByte", std::uint32_t{*source->typeByte});
     }

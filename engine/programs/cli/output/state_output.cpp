@@ -29,12 +29,11 @@ std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit
     }
     const base::BytesView bytes = *row.payload;
     // A preview alone does not decode a large state.
-    if (bytes.size() > kMaxPrintedStateBytes &&
-        app_protocols::decodePayload(bytes).isStructured()) {
-        const std::string text = app_protocols::toSelfContainedText(bytes);
-        return app_protocols::previewPayload(base::asBytes(text), limit).english();
+    if (bytes.size() > kMaxPrintedStateBytes && payload::decodePayload(bytes).isStructured()) {
+        const std::string text = payload::toSelfContainedText(bytes);
+        return payload::previewPayload(base::asBytes(text), limit).english();
     }
-    return app_protocols::previewPayloadTree(bytes, limit).english();
+    return payload::previewPayloadTree(bytes, limit).english();
 }
 
 /// Returns the differences by key from `base` to `row`, or nullopt unless both are structured.
@@ -43,8 +42,8 @@ std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& bas
     if (!base.payload || !row.payload) {
         return std::nullopt;
     }
-    const std::optional<app_protocols::PayloadDifferences> differences =
-        app_protocols::listDifferences(*base.payload, *row.payload, kMaxPrintedStateBytes);
+    const std::optional<payload::PayloadDifferences> differences =
+        payload::listDifferences(*base.payload, *row.payload, kMaxPrintedStateBytes);
     if (!differences) {
         return std::nullopt;
     }

@@ -7,19 +7,19 @@ namespace swimscope::cli {
 
 base::Status PayloadOptions::set(std::string_view name, std::string_view value) {
     if (name == "--format") {
-        source.syntax = app_protocols::parseSyntaxName(value);
+        source.syntax = payload::parseSyntaxName(value);
         if (!source.syntax) {
             return base::Error{
                 base::phrase("Invalid format: expected text, hex, json, msgpack, protobuf or gob")};
         }
     } else if (name == "--sample") {
         PayloadOptions format;
-        if (!app_protocols::namesPayloadFormat(value)) {
-            format.source.syntax = app_protocols::PayloadSource::Syntax::Hex;
+        if (!payload::namesPayloadFormat(value)) {
+            format.source.syntax = payload::PayloadSource::Syntax::Hex;
         }
         const base::Result<base::Bytes> sample = format.encode(std::string(value));
         source.sample = sample ? *sample : base::Bytes();
-        if (!app_protocols::toOuterSource(source.sample)) {
+        if (!payload::toOuterSource(source.sample)) {
             return base::Error{base::phrase(
                 "Invalid sample: expected a JSON, msgpack, protobuf or gob payload in hex")};
         }
@@ -34,11 +34,11 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
 }
 
 base::Result<base::Bytes> PayloadOptions::encode(const std::string& text) const {
-    const auto input = app_protocols::readPayloadSource(text, source);
+    const auto input = payload::readPayloadSource(text, source);
     if (!input) {
         return input.failure();
     }
-    app_protocols::EncodedPayload encoded = app_protocols::encodePayload(*input);
+    payload::EncodedPayload encoded = payload::encodePayload(*input);
     if (!encoded.error.empty()) {
         return base::Error{encoded.error};
     }

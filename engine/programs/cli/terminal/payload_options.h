@@ -18,7 +18,7 @@ struct PayloadOptions {
     base::Result<base::Bytes> encode(const std::string& text) const;
 
     static constexpr std::string_view kNames[] = {"--format", "--sample", "--type-byte"};
-    app_protocols::SourceOptions source{};
+    payload::SourceOptions source{};
 };
 
 }  // namespace swimscope::cli

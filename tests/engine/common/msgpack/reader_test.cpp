@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 namespace {
 
 base::Bytes hex(const std::string& text) {
@@ -16,22 +16,22 @@ base::Bytes hex(const std::string& text) {
 std::optional<std::uint64_t> unsignedFrom(const char* text, std::uint64_t max = ~std::uint64_t{0}) {
     const base::Bytes bytes = hex(text);
     std::uint64_t value = 0;
-    return MsgpackReader(bytes).readUnsigned(max, value) ? std::optional(value) : std::nullopt;
+    return Reader(bytes).readUnsigned(max, value) ? std::optional(value) : std::nullopt;
 }
 
 std::optional<std::int64_t> signedFrom(const char* text) {
     const base::Bytes bytes = hex(text);
     std::int64_t value = 0;
-    return MsgpackReader(bytes).readSigned(value) ? std::optional(value) : std::nullopt;
+    return Reader(bytes).readSigned(value) ? std::optional(value) : std::nullopt;
 }
 
 std::optional<bool> boolFrom(const char* text) {
     const base::Bytes bytes = hex(text);
     bool value = false;
-    return MsgpackReader(bytes).readBool(value) ? std::optional(value) : std::nullopt;
+    return Reader(bytes).readBool(value) ? std::optional(value) : std::nullopt;
 }
 
-TEST(MsgpackReader, ReadsUnsignedOfAnyWidth) {
+TEST(Reader, ReadsUnsignedOfAnyWidth) {
     for (const char* text : {"07", "cc07", "cd0007", "ce00000007", "cf0000000000000007", "d007",
                              "d10007", "d200000007", "d30000000000000007"}) {
         EXPECT_EQ(unsignedFrom(text), 7u) << text;
@@ -40,7 +40,7 @@ TEST(MsgpackReader, ReadsUnsignedOfAnyWidth) {
     EXPECT_EQ(unsignedFrom("cfffffffffffffffff"), ~std::uint64_t{0});
 }
 
-TEST(MsgpackReader, RejectsOutOfRangeNumbers) {
+TEST(Reader, RejectsOutOfRangeNumbers) {
     for (const char* text : {"ff", "d0ff", "d1ffff", "d2ffffffff", "d3ffffffffffffffff",
                              "ca3f800000", "cb3ff0000000000000", "c3", "a137", "", "cd07", "90"}) {
         EXPECT_FALSE(unsignedFrom(text)) << text;
@@ -49,7 +49,7 @@ TEST(MsgpackReader, RejectsOutOfRangeNumbers) {
     EXPECT_EQ(unsignedFrom("ccff", 255), 255u);
 }
 
-TEST(MsgpackReader, ReadsFullSignedRange) {
+TEST(Reader, ReadsFullSignedRange) {
     EXPECT_EQ(signedFrom("ff"), -1);
     EXPECT_EQ(signedFrom("e0"), -32);
     EXPECT_EQ(signedFrom("d080"), -128);
@@ -60,7 +60,7 @@ TEST(MsgpackReader, ReadsFullSignedRange) {
     EXPECT_FALSE(signedFrom("cf8000000000000000"));
 }
 
-TEST(MsgpackReader, ReadsBoolOrFixint) {
+TEST(Reader, ReadsBoolOrFixint) {
     EXPECT_EQ(boolFrom("c3"), true);
     EXPECT_EQ(boolFrom("01"), true);
     EXPECT_EQ(boolFrom("c2"), false);
@@ -71,55 +71,55 @@ TEST(MsgpackReader, ReadsBoolOrFixint) {
     }
 }
 
-TEST(MsgpackReader, ReadsTextInStringOrBinaryForm) {
+TEST(Reader, ReadsTextInStringOrBinaryForm) {
     for (const char* text : {"a3616263", "d903616263", "da0003616263", "db00000003616263",
                              "c403616263", "c50003616263", "c600000003616263"}) {
         const base::Bytes bytes = hex(text);
         std::string_view out;
-        ASSERT_TRUE(MsgpackReader(bytes).readText(out)) << text;
+        ASSERT_TRUE(Reader(bytes).readText(out)) << text;
         EXPECT_EQ(out, "abc");
         for (std::size_t length = 0; length < bytes.size(); ++length) {
-            EXPECT_FALSE(MsgpackReader(base::BytesView(bytes).first(length)).readText(out));
+            EXPECT_FALSE(Reader(base::BytesView(bytes).first(length)).readText(out));
         }
     }
     for (const char* text : {"05", "93010203", "c3", "80", "d40161"}) {
         const base::Bytes bytes = hex(text);
         std::string_view out;
-        EXPECT_FALSE(MsgpackReader(bytes).readText(out)) << text;
+        EXPECT_FALSE(Reader(bytes).readText(out)) << text;
     }
 }
 
-TEST(MsgpackReader, ReadsBytesAsNilEmptyOrArray) {
+TEST(Reader, ReadsBytesAsNilEmptyOrArray) {
     Scratch scratch;
     std::optional<base::BytesView> out;
     base::Bytes bytes = hex("c0");
-    ASSERT_TRUE(MsgpackReader(bytes).readBytes(out, scratch));
+    ASSERT_TRUE(Reader(bytes).readBytes(out, scratch));
     EXPECT_FALSE(out);
     bytes = hex("a0");
-    ASSERT_TRUE(MsgpackReader(bytes).readBytes(out, scratch));
+    ASSERT_TRUE(Reader(bytes).readBytes(out, scratch));
     ASSERT_TRUE(out);
     EXPECT_TRUE(out->empty());
     for (const char* text : {"9301cc0203", "dc0003010203", "dd0000000301d00203"}) {
         bytes = hex(text);
-        ASSERT_TRUE(MsgpackReader(bytes).readBytes(out, scratch)) << text;
+        ASSERT_TRUE(Reader(bytes).readBytes(out, scratch)) << text;
         EXPECT_EQ(base::toHex(*out), "010203");
     }
 }
 
-TEST(MsgpackReader, RejectsOversizedArrayWithoutAllocating) {
+TEST(Reader, RejectsOversizedArrayWithoutAllocating) {
     Scratch scratch;
     std::optional<base::BytesView> out;
     for (const char* text : {"ddffffffff01", "dcffff01"}) {
         const base::Bytes bytes = hex(text);
-        EXPECT_FALSE(MsgpackReader(bytes).readBytes(out, scratch));
+        EXPECT_FALSE(Reader(bytes).readBytes(out, scratch));
         EXPECT_TRUE(scratch.empty());
     }
     const base::Bytes tooBig = hex("92cd010001");
-    EXPECT_FALSE(MsgpackReader(tooBig).readBytes(out, scratch));
+    EXPECT_FALSE(Reader(tooBig).readBytes(out, scratch));
 }
 
-TEST(MsgpackReader, ReadsStructAsMapArrayOrNil) {
-    using Form = MsgpackReader::StructForm;
+TEST(Reader, ReadsStructAsMapArrayOrNil) {
+    using Form = Reader::StructForm;
     struct Case {
         const char* text;
         Form form;
@@ -132,7 +132,7 @@ TEST(MsgpackReader, ReadsStructAsMapArrayOrNil) {
         const base::Bytes bytes = hex(item.text);
         Form form{};
         std::uint32_t fields = 0;
-        ASSERT_TRUE(MsgpackReader(bytes).readStruct(form, fields)) << item.text;
+        ASSERT_TRUE(Reader(bytes).readStruct(form, fields)) << item.text;
         EXPECT_EQ(form, item.form);
         EXPECT_EQ(fields, item.fields);
     }
@@ -140,13 +140,13 @@ TEST(MsgpackReader, ReadsStructAsMapArrayOrNil) {
         const base::Bytes bytes = hex(text);
         Form form{};
         std::uint32_t fields = 0;
-        EXPECT_FALSE(MsgpackReader(bytes).readStruct(form, fields)) << text;
+        EXPECT_FALSE(Reader(bytes).readStruct(form, fields)) << text;
     }
 }
 
-TEST(MsgpackReader, SkipConsumesOneValue) {
+TEST(Reader, SkipConsumesOneValue) {
     const base::Bytes two = hex("82a16191c0a162c4010107");
-    MsgpackReader skipping(two);
+    Reader skipping(two);
     EXPECT_TRUE(skipping.skip());
     std::uint64_t value = 0;
     EXPECT_TRUE(skipping.readUnsigned(7, value));
@@ -156,4 +156,4 @@ TEST(MsgpackReader, SkipConsumesOneValue) {
 }
 
 }  // namespace
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

@@ -2,12 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "engine/node/wire/message_codec.h"
-
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 namespace {
 
-using State = MsgpackScanner::State;
+using State = Scanner::State;
 
 base::Bytes hex(const char* text) {
     base::Bytes out;
@@ -57,56 +55,56 @@ const char* const kValues[] = {"00",
                                "de0001c0c0",
                                "df00000001c0c0"};
 
-TEST(MsgpackScanner, FindsEndOfEveryEncoding) {
+TEST(Scanner, FindsEndOfEveryEncoding) {
     for (const char* value : kValues) {
         SCOPED_TRACE(value);
         base::Bytes bytes = hex(value);
         const std::size_t length = bytes.size();
         bytes.insert(bytes.end(), {0xc1, 0xff});
-        MsgpackScanner scanner;
+        Scanner scanner;
         EXPECT_EQ(scanner.advance(bytes), State::Done);
         EXPECT_EQ(scanner.length(), length);
     }
 }
 
-TEST(MsgpackScanner, ScansIncrementally) {
+TEST(Scanner, ScansIncrementally) {
     for (const char* value : kValues) {
         SCOPED_TRACE(value);
         const base::Bytes bytes = hex(value);
-        MsgpackScanner scanner;
+        Scanner scanner;
         for (std::size_t length = 0; length < bytes.size(); ++length) {
             const base::BytesView cut = base::BytesView(bytes).first(length);
             EXPECT_EQ(scanner.advance(cut), State::NeedMore);
-            EXPECT_EQ(MsgpackScanner().advance(cut), State::NeedMore) << "in one piece";
+            EXPECT_EQ(Scanner().advance(cut), State::NeedMore) << "in one piece";
         }
         EXPECT_EQ(scanner.advance(bytes), State::Done);
         EXPECT_EQ(scanner.length(), bytes.size());
     }
 }
 
-TEST(MsgpackScanner, RejectsReservedByte) {
-    EXPECT_EQ(MsgpackScanner().advance(hex("c1")), State::Invalid);
-    EXPECT_EQ(MsgpackScanner().advance(hex("9101c1")), State::Done);
-    EXPECT_EQ(MsgpackScanner().advance(hex("9201c1")), State::Invalid);
+TEST(Scanner, RejectsReservedByte) {
+    EXPECT_EQ(Scanner().advance(hex("c1")), State::Invalid);
+    EXPECT_EQ(Scanner().advance(hex("9101c1")), State::Done);
+    EXPECT_EQ(Scanner().advance(hex("9201c1")), State::Invalid);
 }
 
-TEST(MsgpackScanner, LimitsNestingDepth) {
+TEST(Scanner, LimitsNestingDepth) {
     for (const std::uint8_t open : {0x91, 0x81}) {
         base::Bytes deepest(kMaxMsgpackDepth - 1, open);
         deepest.push_back(0xc0);
         if (open == 0x91) {
-            EXPECT_EQ(MsgpackScanner().advance(deepest), State::Done);
+            EXPECT_EQ(Scanner().advance(deepest), State::Done);
         }
-        EXPECT_EQ(MsgpackScanner().advance(base::Bytes(100000, open)), State::Invalid);
+        EXPECT_EQ(Scanner().advance(base::Bytes(100000, open)), State::Invalid);
     }
 }
 
-TEST(MsgpackScanner, HugeCountsNeedMoreData) {
+TEST(Scanner, HugeCountsNeedMoreData) {
     for (const char* value : {"dbffffffff", "c6ffffffff61", "ddffffffff00", "dfffffffff0000",
                               "c9ffffffff01", "dddddddddd"}) {
-        EXPECT_EQ(MsgpackScanner().advance(hex(value)), State::NeedMore) << value;
+        EXPECT_EQ(Scanner().advance(hex(value)), State::NeedMore) << value;
     }
 }
 
 }  // namespace
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

@@ -2,40 +2,23 @@
 
 #include <gtest/gtest.h>
 
-namespace swimscope::app_protocols {
+#include "engine/common/msgpack/writer.h"
+
+namespace swimscope::msgpack {
 namespace {
-
-std::string packed(const std::function<void(Packer&)>& write) {
-    base::Bytes out;
-    Packer packer(out);
-    write(packer);
-    return base::toHex(out);
-}
-
-TEST(Packer, MatchesWireEncoding) {
-    EXPECT_EQ(packed([](Packer& p) { p.writeMapHeader(2); }), "82");
-    EXPECT_EQ(packed([](Packer& p) { p.writeMapHeader(16); }), "de0010");
-    EXPECT_EQ(packed([](Packer& p) { p.writeArrayHeader(512); }), "dc0200");
-    EXPECT_EQ(packed([](Packer& p) { p.writeArrayHeader(70000); }), "dd00011170");
-    EXPECT_EQ(packed([](Packer& p) { p.writeBytesOrNil({}); }), "c0");
-    EXPECT_EQ(packed([](Packer& p) { p.writeString(std::string(32, 'x')); }).substr(0, 6),
-              "da0020");
-    EXPECT_EQ(packed([](Packer& p) { p.writeDouble(1.5); }), "cb3ff8000000000000");
-    EXPECT_EQ(packed([](Packer& p) { p.writeInt(-1); }), "ff");
-}
 
 TEST(Unpacker, RoundTrips) {
     base::Bytes bytes;
-    Packer packer(bytes);
-    packer.writeMapHeader(3);
-    packer.writeString("a");
-    packer.writeArrayHeader(2);
-    packer.writeUint(300);
-    packer.writeUint(1);
-    packer.writeString("b");
-    packer.writeDouble(-0.25);
-    packer.writeString("c");
-    packer.writeBool(true);
+    Writer writer(bytes);
+    writer.writeMapHeader(3);
+    writer.writeString("a");
+    writer.writeArrayHeader(2);
+    writer.writeUint(300);
+    writer.writeUint(1);
+    writer.writeString("b");
+    writer.writeDouble(-0.25);
+    writer.writeString("c");
+    writer.writeBool(true);
     std::vector<std::uint32_t> numbers;
     double real = 0;
     bool flag = false;
@@ -84,4 +67,4 @@ TEST(Unpacker, ReadsNilAsEmptyCollection) {
 }
 
 }  // namespace
-}  // namespace swimscope::app_protocols
+}  // namespace swimscope::msgpack

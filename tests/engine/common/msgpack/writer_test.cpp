@@ -5,26 +5,25 @@
 
 #include <gtest/gtest.h>
 
-namespace swimscope::wire {
+namespace swimscope::msgpack {
 namespace {
 
-std::string written(const std::function<void(MsgpackWriter&)>& write, std::size_t bound = 64) {
+std::string written(const std::function<void(Writer&)>& write) {
     base::Bytes out;
-    MsgpackWriter writer(out, bound);
+    Writer writer(out);
     write(writer);
-    writer.finish();
     return base::toHex(out);
 }
 
 std::string number(std::uint64_t value) {
-    return written([=](MsgpackWriter& writer) { writer.writeUnsigned(value); });
+    return written([=](Writer& writer) { writer.writeUint(value); });
 }
 
 std::string signedNumber(std::int64_t value) {
-    return written([=](MsgpackWriter& writer) { writer.writeSigned(value); });
+    return written([=](Writer& writer) { writer.writeInt(value); });
 }
 
-TEST(MsgpackWriter, UsesSmallestUnsignedForm) {
+TEST(Writer, UsesSmallestUnsignedForm) {
     EXPECT_EQ(number(0), "00");
     EXPECT_EQ(number(127), "7f");
     EXPECT_EQ(number(128), "cc80");
@@ -34,7 +33,7 @@ TEST(MsgpackWriter, UsesSmallestUnsignedForm) {
     EXPECT_EQ(number(0x100000000), "cf0000000100000000");
 }
 
-TEST(MsgpackWriter, UsesSignedFormOnlyForNegatives) {
+TEST(Writer, UsesSignedFormOnlyForNegatives) {
     EXPECT_EQ(signedNumber(200), "ccc8");
     EXPECT_EQ(signedNumber(-1), "ff");
     EXPECT_EQ(signedNumber(-32), "e0");
@@ -44,7 +43,19 @@ TEST(MsgpackWriter, UsesSignedFormOnlyForNegatives) {
     EXPECT_EQ(signedNumber(std::numeric_limits<std::int64_t>::min()), "d38000000000000000");
 }
 
-TEST(MsgpackWriter, NeverWritesStr8) {
+TEST(Writer, WidensContainerHeaders) {
+    EXPECT_EQ(written([](Writer& writer) { writer.writeMapHeader(2); }), "82");
+    EXPECT_EQ(written([](Writer& writer) { writer.writeMapHeader(16); }), "de0010");
+    EXPECT_EQ(written([](Writer& writer) { writer.writeArrayHeader(512); }), "dc0200");
+    EXPECT_EQ(written([](Writer& writer) { writer.writeArrayHeader(70000); }), "dd00011170");
+}
+
+TEST(Writer, WritesEmptyBytesAsNilAndFloatsAsDoubles) {
+    EXPECT_EQ(written([](Writer& writer) { writer.writeBytesOrNil({}); }), "c0");
+    EXPECT_EQ(written([](Writer& writer) { writer.writeDouble(1.5); }), "cb3ff8000000000000");
+}
+
+TEST(Writer, NeverWritesStr8) {
     for (const auto& [length, header] :
          std::initializer_list<std::pair<std::size_t, const char*>>{{0, "a0"},
                                                                     {31, "bf"},
@@ -53,24 +64,22 @@ TEST(MsgpackWriter, NeverWritesStr8) {
                                                                     {65535, "daffff"},
                                                                     {65536, "db00010000"}}) {
         const std::string text(length, 'x');
-        const std::string hex =
-            written([&](MsgpackWriter& writer) { writer.writeText(text); }, length + 5);
+        const std::string hex = written([&](Writer& writer) { writer.writeString(text); });
         EXPECT_TRUE(hex.starts_with(header)) << length;
         EXPECT_EQ(hex.size(), std::string(header).size() + 2 * length);
     }
 }
 
-TEST(MsgpackWriter, AppendsAndTrimsUnusedSpace) {
+TEST(Writer, AppendsToBuffer) {
     base::Bytes out = {1};
-    MsgpackWriter writer(out, 1000);
+    Writer writer(out);
     writer.writeMapHeader(2);
-    writer.writeKey("SeqNo");
+    writer.writeString("SeqNo");
     writer.writeNil();
-    writer.writeKey("Nack");
+    writer.writeString("Nack");
     writer.writeBool(true);
-    writer.finish();
     EXPECT_EQ(base::toHex(out), "0182a55365714e6fc0a44e61636bc3");
 }
 
 }  // namespace
-}  // namespace swimscope::wire
+}  // namespace swimscope::msgpack

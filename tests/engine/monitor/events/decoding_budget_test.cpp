@@ -7,6 +7,7 @@
 #include "engine/monitor/events/payload_decoder.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/limits.h"
+#include "engine/payload/limits.h"
 #include "engine/payload/payload_codec.h"
 #include "engine/products/products.h"
 #include "tests/support/alertmanager_state.h"
@@ -71,15 +72,15 @@ std::map<std::string_view, Payloads> makeExpandingPayloads(std::size_t count) {
 TEST(DecodingBudget, LimitsTheOutputOfEveryFormat) {
     for (const std::size_t count : {1u, 60u, 200u, 1400u, 20'000u}) {
         auto payloads = makeExpandingPayloads(count);
-        for (const app_protocols::PayloadCodec& codec : app_protocols::listPayloadCodecs()) {
+        for (const payload::PayloadCodec& codec : payload::listPayloadCodecs()) {
             SCOPED_TRACE(std::string(codec.id) + " " + std::to_string(count));
             ASSERT_EQ(payloads[codec.id].empty(), codec.decode == nullptr);
             for (const std::string& payload : payloads[codec.id]) {
                 const std::optional<json::Value> value =
-                    codec.decode(base::asBytes(payload), app_protocols::PayloadForm::Outer);
+                    codec.decode(base::asBytes(payload), payload::PayloadForm::Outer);
                 EXPECT_TRUE(value || count > 1) << "the payload must be valid";
                 EXPECT_LE(json::write(value.value_or(json::Value())).size(),
-                          app_protocols::findDecodingBudget(payload.size()));
+                          payload::findDecodingBudget(payload.size()));
                 std::size_t tagBytes = 0;
                 for (const auto& tag : app_protocols::readDisplayTags(base::asBytes(payload))) {
                     tagBytes += tag.first.size() + tag.second.size();
@@ -97,18 +98,17 @@ TEST(DecodingBudget, LimitsTheOutputOfEveryProduct) {
         for (const char* key : {"sil", "nfl"}) {
             const base::Bytes message = test::encodePart({key, records});
             EXPECT_LE(json::write(decodeMessage(message, product->traits().id).value).size(),
-                      app_protocols::findDecodingBudget(message.size()));
+                      payload::findDecodingBudget(message.size()));
         }
     }
 }
 
 TEST(DecodingBudget, SparseGobStaysEditableWithoutItsZeros) {
     const std::string payload = makeGobShards("Field", 40, "\2\x40\0"s, 100);
-    const auto source = app_protocols::toJsonSource(base::asBytes(payload));
+    const auto source = payload::toJsonSource(base::asBytes(payload));
     ASSERT_TRUE(source);
     EXPECT_TRUE(source->text.starts_with(R"({"Shards":[{"Field1":2.0},{"Field1":2.0},)"));
-    EXPECT_EQ(app_protocols::toJsonSource(app_protocols::encodePayload(*source).bytes)->text,
-              source->text);
+    EXPECT_EQ(payload::toJsonSource(payload::encodePayload(*source).bytes)->text, source->text);
 }
 
 }  // namespace

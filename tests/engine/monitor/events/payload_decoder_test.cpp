@@ -9,7 +9,7 @@ namespace swimscope::events {
 namespace {
 
 std::string decodeToText(base::BytesView bytes, std::string_view product = "plain") {
-    const app_protocols::DecodedPayload decoded = decodeMessage(bytes, product);
+    const payload::DecodedPayload decoded = decodeMessage(bytes, product);
     return decoded.isStructured()
                ? decoded.describeFormat().english() + " " + json::write(decoded.value)
                : "not decoded";

@@ -336,7 +336,7 @@ TEST(SegmentCodec, KeepsOnlyTheSizeOfPayloadsByDefault) {
     const poller::MemberView& view = *getInput<poller::FetchSucceeded>(decoded[5]).view;
     EXPECT_TRUE(view.userState.empty());
     EXPECT_EQ(view.omitted.size, kSecret.size());
-    EXPECT_EQ(view.omitted.digest, app_protocols::digestByValue(base::asBytes(kSecret)));
+    EXPECT_EQ(view.omitted.digest, payload::digestByValue(base::asBytes(kSecret)));
     EXPECT_TRUE(getInput<poller::FetchSucceeded>(decoded[6]).view->omitted.isRedacted);
 }
 

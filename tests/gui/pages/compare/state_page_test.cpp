@@ -90,7 +90,7 @@ private Q_SLOTS:
         }
         poller::MemberView dropped = makeView("b", "");
         dropped.partial = true;
-        dropped.omitted = {4, app_protocols::digestByValue(base::toBytes("text"))};
+        dropped.omitted = {4, payload::digestByValue(base::toBytes("text"))};
         poll({makeView("a", "none"), dropped});
         QTRY_VERIFY(showsText(page, "1 of 2 nodes (1 not searched)"));
     }
@@ -101,8 +101,7 @@ private Q_SLOTS:
         const poller::MemberView complete = makeView("a", std::string(2'000'000, '\n'));
         poller::MemberView dropped = makeView("a", "");
         dropped.partial = true;
-        dropped.omitted = {complete.userState.size(),
-                           app_protocols::digestByValue(complete.userState)};
+        dropped.omitted = {complete.userState.size(), payload::digestByValue(complete.userState)};
         poll({dropped});
         auto* fetch = page.findChild<QPushButton*>("fetchStateButton");
         auto* save = page.findChild<QPushButton*>("saveStateButton");

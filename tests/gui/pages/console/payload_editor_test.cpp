@@ -239,7 +239,7 @@ private Q_SLOTS:
     }
 
     void retypingAReplacedTextDoesNotRestoreItsTypeByte() {
-        m_editor->setInput({.syntax = swimscope::app_protocols::PayloadSource::Syntax::Text,
+        m_editor->setInput({.syntax = swimscope::payload::PayloadSource::Syntax::Text,
                             .text = "ping",
                             .typeByte = 3});
         m_editor->replacePayload("flush", [] {}, [] {});

@@ -82,8 +82,8 @@ PayloadFormat findMetaFormat(const ProgramRows& rows) {
 }
 
 bool hasProtobufOrGobMetadata(const poller::ViewRow& row) {
-    using Format = app_protocols::DecodedPayload::Format;
-    const app_protocols::DecodedPayload meta = app_protocols::decodePayload(row.identity->meta());
+    using Format = payload::DecodedPayload::Format;
+    const payload::DecodedPayload meta = payload::decodePayload(row.identity->meta());
     return meta.format == Format::Protobuf || meta.format == Format::Gob || meta.isUntypedGob;
 }
 
@@ -259,12 +259,11 @@ void addFieldRisks(DetectedRisks& risks, const ProgramRows& peers, base::BytesVi
     const app_protocols::Tags own = app_protocols::readDisplayTags(meta);
     std::set<std::string> mistyped;
     std::set<std::string> missing;
-    const json::Value ownValue = app_protocols::decodePayload(meta).value;
+    const json::Value ownValue = payload::decodePayload(meta).value;
     for (const poller::ViewRow& peer : peers) {
         const base::BytesView peerMeta = peer.identity->meta();
         if (isStructured(format) && format == app_protocols::detectPayloadFormat(peerMeta)) {
-            findMistypedFields(app_protocols::decodePayload(peerMeta).value, ownValue, "",
-                               mistyped);
+            findMistypedFields(payload::decodePayload(peerMeta).value, ownValue, "", mistyped);
         }
         for (const auto& [key, value] : app_protocols::readDisplayTags(peerMeta)) {
             if (!own.contains(key)) {

@@ -8,7 +8,7 @@
 #include "engine/monitor/diagnosis/status/member_conversion.h"
 #include "engine/monitor/session/outbox/message_nodes.h"
 #include "engine/node/app_protocols/incoming.h"
-#include "engine/node/app_protocols/message_kind.h"
+#include "engine/payload/gossip_keys.h"
 #include "engine/products/products.h"
 
 namespace swimscope::session {
@@ -406,7 +406,7 @@ bool ClusterMonitor::consumeUserMessage(base::Instant now, const poller::GossipR
     if (!hasLocalNode()) {
         reportSample(gossip);
     }
-    return app_protocols::containsKeys(gossip.bytes);
+    return payload::containsKeys(gossip.bytes);
 }
 
 /// Analyzes and reports gossip, probe results, failed fetches and the progress of a poll.

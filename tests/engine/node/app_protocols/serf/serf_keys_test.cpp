@@ -4,6 +4,7 @@
 
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
+#include "engine/payload/gossip_keys.h"
 #include "tests/support/serf_messages.h"
 
 namespace swimscope::app_protocols {
@@ -94,9 +95,9 @@ TEST(SerfKeys, RejectsInvalidRequests) {
 }
 
 TEST(SerfKeys, RecognizesKeyQueries) {
-    EXPECT_TRUE(isKeyQuery("_serf_list-keys"));
-    EXPECT_FALSE(isKeyQuery("_serf_ping"));
-    EXPECT_FALSE(isKeyQuery("uptime"));
+    EXPECT_TRUE(payload::isKeyQuery("_serf_list-keys"));
+    EXPECT_FALSE(payload::isKeyQuery("_serf_ping"));
+    EXPECT_FALSE(payload::isKeyQuery("uptime"));
 }
 
 }  // namespace

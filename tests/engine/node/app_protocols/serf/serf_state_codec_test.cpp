@@ -1,5 +1,6 @@
 #include "engine/node/app_protocols/serf/serf_state_codec.h"
 
+#include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
 #include "tests/engine/node/app_protocols/vectors.h"
 
@@ -37,7 +38,7 @@ TEST(SerfState, RejectsTooManyElements) {
     SerfPushPull state;
     state.leftMembers.resize(kMaxSerfMembers);
     EXPECT_TRUE(decodeSerfPushPull(encode(state)));
-    state.events.resize(kMaxUnpackedElements - kMaxSerfMembers);
+    state.events.resize(msgpack::kMaxUnpackedElements - kMaxSerfMembers);
     EXPECT_FALSE(decodeSerfPushPull(encode(state)));
 }
 

@@ -30,10 +30,10 @@ TEST(Checksum, MatchesReferenceForAnyLengthAndAlignment) {
     for (std::size_t length = 0; length <= 300; ++length) {
         for (const std::size_t start : {0u, 1u, 7u, 1000u}) {
             const auto view = base::BytesView(bytes).subspan(start, length);
-            EXPECT_EQ(crc32(view), slowCrc(view)) << length << " bytes from " << start;
+            EXPECT_EQ(base::crc32(view), slowCrc(view)) << length << " bytes from " << start;
         }
     }
-    EXPECT_EQ(crc32(bytes), slowCrc(bytes));
+    EXPECT_EQ(base::crc32(bytes), slowCrc(bytes));
 }
 
 class ChecksumVectors : public testing::TestWithParam<std::string> {};
@@ -42,7 +42,7 @@ TEST_P(ChecksumVectors, MatchesVectors) {
     for (const Json& vector : test::loadCases(GetParam() + "/crc.json")) {
         const base::Bytes input = hexBytes(vector.at("input_hex"));
         const base::Bytes expected = hexBytes(vector.at("crc32_ieee"));
-        const std::uint32_t crc = crc32(input);
+        const std::uint32_t crc = base::crc32(input);
         const base::Bytes value = {
             static_cast<std::uint8_t>(crc >> 24), static_cast<std::uint8_t>(crc >> 16),
             static_cast<std::uint8_t>(crc >> 8), static_cast<std::uint8_t>(crc)};
