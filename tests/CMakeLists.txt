@@ -34,6 +34,12 @@ set(realtime_suites
   session.LiveSession session.ObserveSession session.ObservingEngine session.RemoteSession
   session.SerfCommands session.SessionTraffic session.StreamFollower)
 
+# Gives the monitor of a test program all products. A linker would omit the member of an archive.
+add_library(known_products_object OBJECT support/known_products.cpp)
+target_link_libraries(known_products_object PRIVATE swimscope_products)
+add_library(known_products INTERFACE)
+target_link_libraries(known_products INTERFACE $<TARGET_OBJECTS:known_products_object> swimscope_products)
+
 # Adds the tests of an engine layer to CTest. Their labels are "unit", the layer, and "realtime" for
 # the suites above.
 function(discover_layer_tests layer)
@@ -69,6 +75,9 @@ foreach(folder ${SWIMSCOPE_LAYER_FOLDERS})
   endif()
 endforeach()
 
+foreach(layer poller diagnosis products events capture recording session service cli)
+  target_link_libraries(${layer}_test PRIVATE known_products)
+endforeach()
 target_link_libraries(payload_test PRIVATE swimscope_app_protocols)
 target_link_libraries(products_test PRIVATE swimscope_events)
 # These tests run against simulated clusters.

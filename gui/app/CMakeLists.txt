@@ -8,7 +8,7 @@ else()
 endif()
 
 add_executable(swimscope main.cpp)
-target_link_libraries(swimscope PRIVATE swimscope_gui_app)
+target_link_libraries(swimscope PRIVATE swimscope_gui_app swimscope_products)
 # main.cpp includes no header of Qt.
 set_target_properties(swimscope PROPERTIES AUTOMOC OFF DISABLE_PRECOMPILE_HEADERS ON)
 

@@ -31,7 +31,7 @@ endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_pages)
   add_executable(timeline_bench timeline/timeline_bench.cpp)
-  target_link_libraries(timeline_bench PRIVATE swimscope_build_flags swimscope_gui_pages)
+  target_link_libraries(timeline_bench PRIVATE swimscope_build_flags swimscope_gui_pages known_products)
 endif()
 
 if(SWIMSCOPE_BENCH AND TARGET swimscope_gui_app)

@@ -24,7 +24,7 @@ set(observe_end_to_end_needs serf)
 set(wayland_exit_needs weston)
 
 add_library(gui_test_support STATIC support/simulated_cluster.cpp)
-target_link_libraries(gui_test_support PUBLIC swimscope_gui_models swimscope_sim)
+target_link_libraries(gui_test_support PUBLIC swimscope_gui_models swimscope_sim known_products)
 
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
@@ -42,7 +42,7 @@ foreach(folder models bridge widgets pages lab app)
   endif()
   set(program gui_${folder}_test)
   add_executable(${program} ${sources} support/test_program.cpp)
-  target_link_libraries(${program} PRIVATE ${library} Qt6::Test)
+  target_link_libraries(${program} PRIVATE ${library} known_products Qt6::Test)
   swimscope_use_one_unit(${program} gui_${folder})
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources"

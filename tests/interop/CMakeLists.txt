@@ -67,11 +67,11 @@ set(environment "SWIMSCOPE_NODE=$<TARGET_FILE:swimscope-node>;SWIMSCOPE_GOPEER=$
 list(APPEND environment
   SWIMSCOPE_STRICTPEER=${strictpeer} SWIMSCOPE_STRICTPEER_NEW=${strictpeer_new})
 add_executable(demo_host demo_host/demo_host.cpp)
-target_link_libraries(demo_host PRIVATE swimscope_session)
+target_link_libraries(demo_host PRIVATE swimscope_session known_products)
 list(APPEND environment SWIMSCOPE_DEMO_HOST=$<TARGET_FILE:demo_host>)
 find_package(nlohmann_json 3.9 REQUIRED)
 add_executable(capture_host capture_host/capture_host.cpp)
-target_link_libraries(capture_host PRIVATE swimscope_session nlohmann_json::nlohmann_json)
+target_link_libraries(capture_host PRIVATE swimscope_session known_products nlohmann_json::nlohmann_json)
 list(APPEND environment SWIMSCOPE_CAPTURE_HOST=$<TARGET_FILE:capture_host>)
 add_executable(payload_host payload_host/payload_host.cpp)
 target_link_libraries(payload_host PRIVATE swimscope_payload)

@@ -29,7 +29,7 @@ DEPENDENCIES = {
     "poller": "wire io",
     "diagnosis": "poller app_protocols",
     "products": "diagnosis",
-    "events": "products",
+    "events": "diagnosis",
     "capture": "events",
     "recording": "events",
     "session": "capture recording net logging",
@@ -38,7 +38,7 @@ DEPENDENCIES = {
     "course": "lab",
     "options": "session",
     "service": "session",
-    "cli": "options service lab",
+    "cli": "options service lab products",
 }
 # The layers that each engine layer may include.
 LAYERS = {}
@@ -46,7 +46,7 @@ for _layer, _direct in DEPENDENCIES.items():
     LAYERS[_layer] = set(_direct.split()).union(*(LAYERS[name] for name in _direct.split()))
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "json", "diagnosis", "products", "events", "app_protocols", "payload"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "events", "app_protocols", "payload"}
 VALUE_HEADERS = {"engine/node/swim/member.h", "engine/node/swim/event.h", "engine/node/swim/counters.h",
                "engine/monitor/poller/member_view.h", "engine/monitor/poller/event.h",
                "engine/monitor/capture/packet.h", "engine/monitor/capture/packet_description.h",
@@ -225,8 +225,8 @@ def gui_layers(tree):
 
 
 def product_boundary(tree):
-    """Code outside engine/products includes only the list of products, and never compares a value
-    with the name of one product."""
+    """Outside engine/products, only a program's main.cpp includes the list of products. No code there
+    compares a value with the name of one product."""
     names = {source.path.split("/")[2] for source in tree.engine()
              if source.layer == "products" and source.path.count("/") > 2}
     literal = r'(?:\w+\()?"(?:%s)"' % "|".join(sorted(names | {"grafana", "loki", "mimir", "tempo"}))
@@ -235,10 +235,10 @@ def product_boundary(tree):
         if source.path.startswith("engine/products/"):
             continue
         for include in source.includes:
-            if (include.target.startswith("engine/products/")
-                    and include.target != "engine/products/products.h"):
+            is_list = source.name == "main.cpp" and include.target == "engine/products/products.h"
+            if include.target.startswith("engine/products/") and not is_list:
                 yield Violation(source.path, include.line,
-                                f"include engine/products/products.h instead of {include.target}")
+                                f"call diagnosis::knownProducts() instead of including {include.target}")
         for number, line in enumerate(source.text.splitlines(), 1):
             if comparison.search(line):
                 yield Violation(source.path, number, "test a trait of the product, not its name")

@@ -78,15 +78,17 @@ class IncludeRules(RuleTest):
 
     def test_generic_code_knows_no_single_product(self):
         product = {"engine/products/serf/a.h": '#include "engine/products/serf/b.h"\n'}
-        for text, expected in [('#include "engine/products/products.h"\n', []),
+        for text, expected in [('#include "engine/products/products.h"\n', ["gui/app/a.cpp"]),
                                ('#include "engine/products/serf/a.h"\n', ["gui/app/a.cpp"]),
                                ('if (app == "serf") {}\n', ["gui/app/a.cpp"]),
                                ('return name != QLatin1String("Serf");\n', ["gui/app/a.cpp"])]:
             self.assertEqual(
                 self.found(rules.product_boundary, product | {"gui/app/a.cpp": text}), expected)
-        self.assertViolates(rules.product_boundary, "engine/programs/cli/a.cpp",
+        self.assertEqual(self.found(rules.product_boundary, product | {
+            "gui/app/main.cpp": '#include "engine/products/products.h"\n'}), [])
+        self.assertViolates(rules.product_boundary, "engine/programs/cli/main.cpp",
                             '#include "engine/products/serf/a.h"\n')
-        self.assertViolates(rules.layers, "engine/monitor/diagnosis/a.h",
+        self.assertViolates(rules.layers, "engine/monitor/session/a.h",
                             '#include "engine/products/products.h"\n')
 
     def test_finding_tracker_names_no_cause(self):

@@ -9,7 +9,7 @@ add_library(swimscope_studies STATIC chaos_runner.cpp diagnosis_study.cpp incide
   papers/study_dissemination.cpp papers/study_lifeguard.cpp
   papers/study_report.cpp papers/study_swim.cpp)
 swimscope_use_one_unit(swimscope_studies studies)
-target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session)
+target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session known_products)
 
 add_executable(swimscope-study main.cpp diagnosis_report.cpp)
 target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)

@@ -1,1 +1,1 @@
-swimscope_add_layer(events LINKS swimscope_products)
+swimscope_add_layer(events LINKS swimscope_diagnosis)

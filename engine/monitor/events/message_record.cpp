@@ -4,8 +4,8 @@
 #include <tuple>
 
 #include "engine/common/base/format.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/payload_decoder.h"
-#include "engine/products/products.h"
 
 namespace swimscope::events {
 
@@ -139,7 +139,7 @@ base::Phrase previewMessagePayload(const MessageRecord& message, std::size_t max
         return message.omitted > 0 ? base::phrase("(payload not recorded)") : base::Phrase();
     }
     const std::string& productId = message.header->productId;
-    const auto description = products::all().find(productId).describeMessage(payload);
+    const auto description = diagnosis::knownProducts().find(productId).describeMessage(payload);
     if (!description) {
         return payload::previewPayloadTree(payload, maxChars);
     }

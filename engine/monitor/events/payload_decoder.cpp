@@ -1,13 +1,13 @@
 #include "engine/monitor/events/payload_decoder.h"
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/payload/gossip_keys.h"
 #include "engine/payload/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::events {
 
 payload::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId) {
-    const diagnosis::Product& product = products::all().find(productId);
+    const diagnosis::Product& product = diagnosis::knownProducts().find(productId);
     const bool isDecodable =
         bytes.size() <= payload::kMaxDecodedBytes && !payload::containsKeys(bytes);
     const auto message = isDecodable ? product.describeMessage(bytes) : std::nullopt;

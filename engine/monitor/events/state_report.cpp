@@ -7,11 +7,11 @@
 #include <tuple>
 
 #include "engine/common/base/format.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/state/app_state_tracker.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/payload/comparison.h"
 #include "engine/payload/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::events {
 
@@ -37,7 +37,8 @@ public:
                 addOpaqueState(view);
             }
         }
-        for (const diagnosis::Product* application : products::all().listApplications()) {
+        for (const diagnosis::Product* application :
+             diagnosis::knownProducts().listApplications()) {
             addProductTables(*application);
         }
         addGroupTable();
@@ -57,7 +58,7 @@ private:
 
     void addProductTables(const diagnosis::Product& application) {
         const auto belongs = [&application](const poller::DecodedStateRef& state) {
-            return state && products::all().findProduct(state).traits().application ==
+            return state && diagnosis::knownProducts().findProduct(state).traits().application ==
                                 application.traits().id;
         };
         diagnosis::StateCopies copies{.views = {}, .wallTime = m_sources.wallTime};

@@ -19,4 +19,4 @@ else()
 endif()
 
 add_executable(swimscope-node main.cpp)
-target_link_libraries(swimscope-node PRIVATE swimscope_cli)
+target_link_libraries(swimscope-node PRIVATE swimscope_cli swimscope_products)

@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include "engine/products/products.h"
 #include "engine/programs/cli/commands/node_program.h"
 #include "engine/programs/cli/commands/poll_program.h"
 #include "engine/programs/cli/commands/recording_program.h"
@@ -117,6 +118,7 @@ const EntryPoint* takeSubcommand(Arguments& arguments) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    diagnosis::useProducts(products::all);
     Arguments arguments(argv + 1, argv + argc);
     if (arguments.empty() || arguments == Arguments{"help"}) {
         return options::EarlyExit{EXIT_SUCCESS, cli::formatProgramOverview(), {}}.print();

@@ -9,9 +9,9 @@
 #include "engine/common/base/text_list.h"
 #include "engine/monitor/diagnosis/findings/incident.h"
 #include "engine/monitor/diagnosis/ping/ping_statistics.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/rules/registry.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
-#include "engine/products/products.h"
 #include "engine/programs/service/limits.h"
 
 namespace swimscope::service {
@@ -159,7 +159,7 @@ void addEventCounters(MetricWriter& out, const ClusterState& cluster) {
                 count == cluster.changes.end() ? 0 : count->second,
                 {{"kind", diagnosis::changeName(kind)}});
     }
-    for (const diagnosis::CauseCode code : products::all().causes()) {
+    for (const diagnosis::CauseCode code : diagnosis::knownProducts().causes()) {
         const auto count = cluster.incidentsStarted.find(code);
         out.add({"findings_started_total", "Incidents that began, by their first cause."},
                 count == cluster.incidentsStarted.end() ? 0 : count->second,
@@ -225,7 +225,7 @@ void addLeaderMetrics(MetricWriter& out, const ClusterStatus& status) {
 
 void addIncidentCounts(MetricWriter& out, std::span<const Incident> incidents) {
     std::map<std::pair<std::string_view, diagnosis::Severity>, std::size_t> counts;
-    for (const diagnosis::CauseCode code : products::all().causes()) {
+    for (const diagnosis::CauseCode code : diagnosis::knownProducts().causes()) {
         const diagnosis::Rule& rule = diagnosis::findRule(code);
         counts[{rule.code, rule.severity}] = 0;
     }

@@ -2,9 +2,9 @@
 
 #include <QCoreApplication>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/udp_testing.h"
 #include "engine/monitor/events/connection_state.h"
-#include "engine/products/products.h"
 #include "gui/bridge/session_bridge.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
@@ -24,7 +24,8 @@ ConfirmationContext::ConfirmationContext(const ClusterProfile& cluster, int live
     : name(profileDisplayName(cluster)),
       production(cluster.production),
       livePeers(livePeerCount),
-      usesSerfProtocol(products::all().find(cluster.settings.app).traits().usesSerfProtocol()),
+      usesSerfProtocol(
+          diagnosis::knownProducts().find(cluster.settings.app).traits().usesSerfProtocol()),
       command(cluster.settings.routeText()) {
     if (name.isEmpty()) {
         name = Confirmations::tr("this cluster");

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/products/products.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "gui/app/controllers/confirmations.h"
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/app/window/window_widgets.h"
@@ -30,8 +30,8 @@ diagnosis::Recipient findRecipient(const NodeRecord& record, const diagnosis::Pr
     const wire::Identity& node = *record.status.identity();
     const bool hasRole = !app_protocols::isSwimscope(node);
     return diagnosis::findRecipient(
-        products::all(), cluster, record.name().wireBytes(),
-        hasRole ? *record.status.role() : products::all().describeMember(node));
+        diagnosis::knownProducts(), cluster, record.name().wireBytes(),
+        hasRole ? *record.status.role() : diagnosis::knownProducts().describeMember(node));
 }
 
 /// Returns RecipientScope::route. A digest keeps the route's command out of saved messages.

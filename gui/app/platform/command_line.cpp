@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "engine/common/base/seed.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/settings/settings.h"
-#include "engine/products/products.h"
 #include "engine/programs/options/shared_options.h"
 #include "engine/simulator/lab/limits.h"
 #include "gui/models/common/engine_text.h"
@@ -118,7 +118,7 @@ base::Status applyOptions(const options::GivenSettings& given, ConnectionSetting
     if (given.values.contains("via") || given.values.contains("kube")) {
         settings.approveCommand();
     }
-    const bool canJoin = products::all().find(settings.app).traits().join.isUseful;
+    const bool canJoin = diagnosis::knownProducts().find(settings.app).traits().join.isUseful;
     if (settings.mode == AccessMode::Join && !canJoin) {
         return base::Error{base::verbatim("--app " + settings.app + " requires --observe")};
     }

@@ -1,8 +1,8 @@
 #include "gui/models/status/session_status.h"
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
-#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
@@ -16,7 +16,7 @@ const diagnosis::Product& findSendingProduct(const SessionStatus& status) {
     if (status.isObserving()) {
         return status.cluster().product();
     }
-    return products::all().find(status.cluster().application.toStdString());
+    return diagnosis::knownProducts().find(status.cluster().application.toStdString());
 }
 
 void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& event) {
@@ -27,7 +27,7 @@ void updateFromStart(ClusterProperties& cluster, const events::SessionStarted& e
     }
     cluster.label = TextFormat::escapeForDisplay(event.label);
     cluster.isEncrypted = event.encrypted;
-    if (products::all().find(event.app).traits().isTcpOnly) {
+    if (diagnosis::knownProducts().find(event.app).traits().isTcpOnly) {
         cluster.isTcpOnly = true;
     }
 }
@@ -60,9 +60,10 @@ void updateFromView(ClusterProperties& cluster, const poller::MemberView& view) 
 }  // namespace
 
 const diagnosis::Product& ClusterProperties::product() const {
-    const diagnosis::Product& detected = products::all().find(productId);
-    return &detected == &products::all().plain() ? products::all().find(application.toStdString())
-                                                 : detected;
+    const diagnosis::Product& detected = diagnosis::knownProducts().find(productId);
+    return &detected == &diagnosis::knownProducts().plain()
+               ? diagnosis::knownProducts().find(application.toStdString())
+               : detected;
 }
 
 SessionStatus::SessionStatus(QObject* parent) : QObject(parent) {

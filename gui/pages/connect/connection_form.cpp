@@ -14,8 +14,8 @@
 #include <QToolButton>
 #include <algorithm>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/agent/agent_description.h"
-#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"
@@ -568,7 +568,7 @@ void ConnectionForm::validate() {
 void ConnectionForm::fillAppChoices() {
     QStringList values{QStringLiteral("auto")};
     QStringList texts{tr("Auto-detect")};
-    for (const diagnosis::Product* product : products::all().listApplications()) {
+    for (const diagnosis::Product* product : diagnosis::knownProducts().listApplications()) {
         const diagnosis::ProductTraits& traits = product->traits();
         if (traits.join.isUseful || m_modeSelector->mode() != AccessMode::Join) {
             values << QString::fromStdString(std::string(traits.id));

@@ -15,8 +15,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/join_risk_text.h"
-#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/capture_offer.h"
@@ -39,7 +39,7 @@ constexpr int kJoinFormWidth = 560;
 constexpr int kJoinPayloadHeight = 56;
 
 bool isSerfPlan(const events::JoinPlan& plan) {
-    return products::all().find(plan.app).traits().usesSerfProtocol();
+    return diagnosis::knownProducts().find(plan.app).traits().usesSerfProtocol();
 }
 
 Confirmation makeJoinQuestion(const QString& cluster, bool isProduction) {

@@ -5,8 +5,8 @@
 #include <QTimer>
 #include <algorithm>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
-#include "engine/products/products.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
@@ -203,7 +203,7 @@ QString StatusLine::applicationText() const {
         return {};
     }
     const diagnosis::ProductTraits& traits = cluster.product().traits();
-    if (&cluster.product() == &products::all().plain()) {
+    if (&cluster.product() == &diagnosis::knownProducts().plain()) {
         return tr("Plain memberlist");
     }
     return QString::fromStdString(std::string(traits.name));

@@ -10,8 +10,8 @@
 #include "engine/monitor/capture/file/overheard_members.h"
 #include "engine/monitor/capture/limits.h"
 #include "engine/monitor/capture/message_tracker.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/journal_writer.h"
-#include "engine/products/products.h"
 
 namespace swimscope::capture {
 
@@ -65,7 +65,9 @@ private:
     bool isAborted() const { return m_isAborted && m_isAborted(); }
     void recordCutPayload(const TransportPayload& payload);
     void addGossip(Packet& packet, TransportPayload::Kind kind);
-    void updateProduct() { m_messages.setProduct(products::all().find(m_members.productId())); }
+    void updateProduct() {
+        m_messages.setProduct(diagnosis::knownProducts().find(m_members.productId()));
+    }
     /// While input is available, capture time passes too fast to need periodic updates.
     void addDueMessages(base::Instant now, base::Duration maxInterval = base::Duration::max());
     base::Phrase findCaveat() const;

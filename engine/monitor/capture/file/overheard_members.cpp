@@ -5,13 +5,13 @@
 
 #include "engine/monitor/capture/file/limits.h"
 #include "engine/monitor/capture/packet_description.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/tag_changes.h"
 #include "engine/monitor/events/journal_text.h"
 #include "engine/monitor/poller/probe/reverse_probe_name.h"
 #include "engine/node/swim/membership/transition.h"
 #include "engine/node/wire/push_pull_reader.h"
-#include "engine/products/products.h"
 
 namespace swimscope::capture {
 
@@ -127,7 +127,7 @@ diagnosis::MemberStatus makeMemberStatus(const std::string& name, const Overhear
     const bool isInSwimscopeCluster =
         app_protocols::readClusterRole(node.versions) != app_protocols::ClusterRole::None;
     evaluation.role = isInSwimscopeCluster ? app_protocols::describeSwimscope(meta)
-                                           : products::all().describeMember(meta);
+                                           : diagnosis::knownProducts().describeMember(meta);
     evaluation.isVisitor = evaluation.role->isSwimscope && !isInSwimscopeCluster;
     for (const auto& [incarnation, state, author] : node.reports) {
         if (incarnation == node.incarnation && state == NodeState::Suspect) {
@@ -324,7 +324,7 @@ void OverheardMembers::readPushPullStates(const Packet& packet) {
     if (m_productId.empty() && reader.isUserStateComplete()) {
         poller::MemberView view;
         view.userState = base::toBytes(reader.userState());
-        if (const poller::DecodedStateRef state = products::all().decodeState(view)) {
+        if (const poller::DecodedStateRef state = diagnosis::knownProducts().decodeState(view)) {
             setProductId(state->productId);
         }
     }
@@ -385,7 +385,7 @@ void OverheardMembers::setMetadata(OverheardNode& node, const wire::PushNodeStat
     node.meta = base::toBytes(meta);
     node.versions = base::toBytes(
         entry.vsn.first(std::min(entry.vsn.size(), wire::Identity::kMaxVersionBytes)));
-    const app_protocols::MemberRole role = products::all().describeMember(meta);
+    const app_protocols::MemberRole role = diagnosis::knownProducts().describeMember(meta);
     if (!role.productId.empty()) {
         setProductId(role.productId);
     }
@@ -443,7 +443,7 @@ std::vector<std::string_view> OverheardMembers::listLiveNodes(const base::Endpoi
 
 void OverheardMembers::detectProduct(const Packet& packet) {
     for (const base::BytesView bytes : listUserPayloads(packet)) {
-        if (const diagnosis::Product* product = products::all().findByMessage(bytes)) {
+        if (const diagnosis::Product* product = diagnosis::knownProducts().findByMessage(bytes)) {
             setProductId(product->traits().id);
         }
     }
@@ -458,7 +458,8 @@ void OverheardMembers::setApplication(std::string_view application) {
 
 void OverheardMembers::setProductId(std::string_view id) {
     const bool isAllowed =
-        m_application.empty() || products::all().find(id).traits().application == m_application;
+        m_application.empty() ||
+        diagnosis::knownProducts().find(id).traits().application == m_application;
     if (isAllowed && id != m_productId) {
         m_productId = id;
         m_reportedVersion.reset();

@@ -15,6 +15,8 @@ bool isSharedRule(const Rule& rule) {
     return rule.cluster.report == reportProductFindings;
 }
 
+constinit ProductSource productSource = nullptr;
+
 }  // namespace
 
 struct ProductList::OwnedRule {
@@ -194,6 +196,15 @@ const Product* ProductList::findOwner(CauseCode code) const {
         }
     }
     return nullptr;
+}
+
+void useProducts(ProductSource source) {
+    productSource = source;
+}
+
+const ProductList& knownProducts() {
+    base::check(productSource != nullptr);
+    return productSource();
 }
 
 }  // namespace swimscope::diagnosis

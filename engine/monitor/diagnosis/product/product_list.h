@@ -74,4 +74,12 @@ private:
     std::vector<CauseCode> m_causes;
 };
 
+using ProductSource = const ProductList& (*)();
+
+/// Passes the products to the monitor, for the whole process. A program calls this before it uses
+/// the monitor or starts a thread. The list must never be destroyed before the program ends.
+void useProducts(ProductSource source);
+/// Returns the list of useProducts(), and aborts if there is none. Callable from any thread.
+const ProductList& knownProducts();
+
 }  // namespace swimscope::diagnosis

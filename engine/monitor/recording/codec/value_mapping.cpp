@@ -2,9 +2,9 @@
 #include <cmath>
 
 #include "engine/common/base/redactor.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/thresholds.h"
 #include "engine/monitor/recording/codec/mapping.h"
-#include "engine/products/products.h"
 
 namespace swimscope::recording::codec {
 
@@ -222,8 +222,9 @@ Reference convert(Mapper& mapper, Reference stored, diagnosis::CauseCode& value)
     if (mapper.isEncoding()) {
         return mapper.define(diagnosis::causeName(value));
     }
-    value =
-        products::all().parseCause(mapper.resolve(stored)).value_or(diagnosis::CauseCode::Unknown);
+    value = diagnosis::knownProducts()
+                .parseCause(mapper.resolve(stored))
+                .value_or(diagnosis::CauseCode::Unknown);
     return stored;
 }
 

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "engine/common/net/driver.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/demo/demo_messenger.h"
 #include "engine/monitor/session/demo/demo_protocol.h"
 #include "engine/monitor/session/host/entropy.h"
 #include "engine/monitor/session/settings/settings.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -117,7 +117,8 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
     appOptions.seed = randomSeed();
     std::unique_ptr<app_protocols::AppProtocol> protocol;
     if (usesSerfProtocol(settings.app)) {
-        protocol = products::all().find(settings.app).makeProtocol(std::move(appOptions));
+        protocol =
+            diagnosis::knownProducts().find(settings.app).makeProtocol(std::move(appOptions));
     } else {
         protocol = std::make_unique<DemoProtocol>(appOptions, m_startCount, m_config.relays);
     }

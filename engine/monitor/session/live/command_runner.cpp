@@ -7,6 +7,7 @@
 #include "engine/common/base/format.h"
 #include "engine/common/base/key_fingerprint.h"
 #include "engine/common/base/seed.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/monitor/diagnosis/status/udp_testing.h"
@@ -17,7 +18,6 @@
 #include "engine/node/app_protocols/member_role.h"
 #include "engine/node/swim/key_policy.h"
 #include "engine/node/swim/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -228,9 +228,10 @@ base::Status CommandRunner::allowEnteredAddresses(const SessionCommand& command)
 base::Status CommandRunner::checkWritable(const SessionCommand& command) {
     m_monitor.analyzer().evaluateIfChanged(m_now);
     const diagnosis::ClusterStatus& cluster = m_monitor.status();
-    std::vector<const diagnosis::Product*> reached{&products::all().find(cluster.productId)};
+    std::vector<const diagnosis::Product*> reached{
+        &diagnosis::knownProducts().find(cluster.productId)};
     if (m_modes.supervisor()) {
-        reached.push_back(&products::all().find(m_modes.supervisor()->detectedApp()));
+        reached.push_back(&diagnosis::knownProducts().find(m_modes.supervisor()->detectedApp()));
     }
     // The status follows the configured application and the majority, so the lists also count.
     if (const auto* send = std::get_if<SendCommand>(&command)) {
@@ -334,11 +335,11 @@ base::Status CommandRunner::execute(const MembersCommand&) {
 }
 
 const diagnosis::Product& CommandRunner::findClusterApplication() {
-    const diagnosis::Product& own = products::all().find(app().name());
-    if (&own != &products::all().plain()) {
+    const diagnosis::Product& own = diagnosis::knownProducts().find(app().name());
+    if (&own != &diagnosis::knownProducts().plain()) {
         return own;
     }
-    return products::all().find(m_modes.supervisor()->detectedApp());
+    return diagnosis::knownProducts().find(m_modes.supervisor()->detectedApp());
 }
 
 std::set<diagnosis::Recipient> CommandRunner::findRecipients(
@@ -353,8 +354,9 @@ std::set<diagnosis::Recipient> CommandRunner::findRecipients(
         if (!isRecipient) {
             continue;
         }
-        recipients.insert(diagnosis::findRecipient(products::all(), cluster, name,
-                                                   products::all().describeMember(*peer.identity)));
+        recipients.insert(
+            diagnosis::findRecipient(diagnosis::knownProducts(), cluster, name,
+                                     diagnosis::knownProducts().describeMember(*peer.identity)));
     }
     return recipients;
 }
@@ -371,7 +373,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
         return base::Error{base::phrase("Unknown node: {0}", send.node)};
     }
     const diagnosis::Recipient recipient =
-        diagnosis::findRecipient(products::all(), detectProduct(*view), send.node,
+        diagnosis::findRecipient(diagnosis::knownProducts(), detectProduct(*view), send.node,
                                  member ? *member->role() : app_protocols::MemberRole());
     app_protocols::AppOptions options;
     options.nodeName = m_settings.get().name;

@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "engine/monitor/capture/message_tracker.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/event_record.h"
 #include "engine/monitor/events/journal_writer.h"
 #include "engine/monitor/session/host/environment.h"
 #include "engine/monitor/session/outbox/event_deduplicator.h"
 #include "engine/monitor/session/outbox/packet_tagger.h"
 #include "engine/monitor/session/outbox/recipient_tracker.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -106,7 +106,7 @@ private:
     capture::MessageTracker m_messages{capture::kMaxLiveMessageBytes};
     PacketTagger m_tagger{m_messages};
     RecipientTracker m_recipients{m_messages, m_tagger};
-    const diagnosis::Product* m_product = &products::all().plain();
+    const diagnosis::Product* m_product = &diagnosis::knownProducts().plain();
     events::ConnectionState m_connection;
     events::JournalWriter m_journal;
     UserEventDeduplicator m_userEvents;

@@ -10,12 +10,12 @@
 #include "engine/common/base/seed.h"
 #include "engine/common/base/text_list.h"
 #include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/settings/key_sources.h"
 #include "engine/monitor/session/settings/kube_target.h"
 #include "engine/monitor/session/settings/raft_url.h"
 #include "engine/monitor/session/settings/settings.h"
-#include "engine/products/products.h"
 
 // A row of the table is built in three steps, which this file defines in order:
 //  1. A format, such as IntegerFormat, converts between one text and a value.
@@ -534,7 +534,7 @@ ChoiceFormat<AccessMode> makeModeFormat() {
 
 ChoiceFormat<std::string> makeApplicationFormat() {
     ChoiceFormat<std::string> format{{{"auto", "auto"}}};
-    for (const diagnosis::Product* product : products::all().listApplications()) {
+    for (const diagnosis::Product* product : diagnosis::knownProducts().listApplications()) {
         format.choices.emplace_back(product->traits().id, product->traits().id);
     }
     return format;
@@ -703,7 +703,7 @@ std::vector<Setting> makeClusterRows() {
          .codec = bindField(&LiveSettings::app, makeApplicationFormat()),
          .routes = kLiveRoutes | kReplay,
          .sources = kEngines | kFile,
-         .valueName = products::all().formatApplications(),
+         .valueName = diagnosis::knownProducts().formatApplications(),
          .help = "Set the application; use serf for Consul and Nomad, and dskit for Loki, Mimir "
                  "and Tempo "
                  "(default: auto)"},

@@ -10,13 +10,13 @@
 #include "engine/common/base/redactor.h"
 #include "engine/common/base/seed.h"
 #include "engine/common/platform/process.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/settings/key_sources.h"
 #include "engine/monitor/session/settings/kube_target.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/wire/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -215,7 +215,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
         return product->traits().servers && product->traits().servers->roleTag == role->second;
     };
     if (role == tags.end() || settings.allowServerTags ||
-        std::ranges::none_of(products::all(), isServerRole)) {
+        std::ranges::none_of(diagnosis::knownProducts(), isServerRole)) {
         return std::nullopt;
     }
     return base::phrase(
@@ -227,7 +227,7 @@ std::optional<base::Phrase> checkServerTags(const LiveSettings& settings,
 std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings) {
     const app_protocols::Tags tags =
         settings.meta ? app_protocols::readTagsAsSerf(*settings.meta) : settings.tags;
-    for (const diagnosis::Product* product : products::all()) {
+    for (const diagnosis::Product* product : diagnosis::knownProducts()) {
         const bool mayRun = settings.app == diagnosis::kDetectApplication ||
                             settings.app == product->traits().application;
         if (auto risk = mayRun ? product->describeTagRisk(tags) : std::nullopt) {
@@ -239,14 +239,16 @@ std::optional<base::Phrase> describeTagRisk(const LiveSettings& settings) {
 
 std::string effectiveApp(const LiveSettings& settings, std::string_view detected) {
     // Serf's protocol would send its intents to a read-only product as user messages.
-    const bool isReadOnly = !diagnosis::Recipient{&products::all().find(detected)}.checkWritable();
+    const bool isReadOnly =
+        !diagnosis::Recipient{&diagnosis::knownProducts().find(detected)}.checkWritable();
     const bool isDetected = settings.app == diagnosis::kDetectApplication || isReadOnly;
-    const diagnosis::Product& product = products::all().find(isDetected ? detected : settings.app);
+    const diagnosis::Product& product =
+        diagnosis::knownProducts().find(isDetected ? detected : settings.app);
     return std::string(product.makeProtocol({})->name());
 }
 
 bool usesSerfProtocol(std::string_view application) {
-    return products::all().find(application).traits().usesSerfProtocol();
+    return diagnosis::knownProducts().find(application).traits().usesSerfProtocol();
 }
 
 base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
@@ -286,7 +288,8 @@ base::Bytes announcedVersions(const LiveSettings& settings, bool isSerfCluster) 
     swim::Versions versions =
         swim::Options::preset(settings.timing.value_or(swim::Timing::Lan)).versions;
     versions.pCur = settings.protocolVersion;
-    versions.dCur = products::all().find(settings.app).makeProtocol({})->delegateVersion();
+    versions.dCur =
+        diagnosis::knownProducts().find(settings.app).makeProtocol({})->delegateVersion();
     const auto bytes = versions.bytes();
     return {bytes.begin(), bytes.end()};
 }
@@ -357,10 +360,11 @@ void usePodsAsSeeds(SessionConfig& config, const diagnosis::PodsListed& list) {
 
 base::Status checkMetadata(const LiveSettings& settings) {
     const bool isDetected = settings.app == diagnosis::kDetectApplication;
-    if (!isDetected && products::all().find(settings.app).traits().application != settings.app) {
+    if (!isDetected &&
+        diagnosis::knownProducts().find(settings.app).traits().application != settings.app) {
         return base::Error{base::phrase("Invalid application \"{0}\": expected {1}",
                                         base::truncateText(settings.app, kMaxQuotedLength),
-                                        products::all().formatApplications())};
+                                        diagnosis::knownProducts().formatApplications())};
     }
     if (settings.meta && settings.meta->size() > wire::kMaxMeta) {
         return base::Error{
@@ -380,9 +384,9 @@ base::Status checkMetadata(const LiveSettings& settings) {
         return base::Error{*std::move(reason)};
     }
     // With detection, the tags must fit the metadata size limit in the encoding of every protocol.
-    for (const diagnosis::Product* detected : products::all().listApplications()) {
-        const auto trial =
-            (isDetected ? *detected : products::all().find(settings.app)).makeProtocol({});
+    for (const diagnosis::Product* detected : diagnosis::knownProducts().listApplications()) {
+        const auto trial = (isDetected ? *detected : diagnosis::knownProducts().find(settings.app))
+                               .makeProtocol({});
         if (base::Status status = trial->setTags(settings.tags); !status) {
             return status;
         }

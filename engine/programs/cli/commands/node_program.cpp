@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "engine/common/platform/terminal.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/settings/settings.h"
-#include "engine/products/products.h"
 #include "engine/programs/cli/commands/poll_program.h"
 #include "engine/programs/cli/commands/script_gate.h"
 #include "engine/programs/cli/commands/subcommands.h"
@@ -30,7 +30,7 @@ namespace {
 /// Returns the values of `--app` for a node in the form "auto|plain|serf".
 std::string formatJoinableApplications() {
     std::string text(diagnosis::kDetectApplication);
-    for (const diagnosis::Product* product : products::all().listApplications()) {
+    for (const diagnosis::Product* product : diagnosis::knownProducts().listApplications()) {
         if (product->traits().join.isUseful) {
             text.append("|").append(product->traits().id);
         }
@@ -359,7 +359,7 @@ void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSe
 
 void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& options) {
     options::rejectIfFailed(given.applyTo(options.settings));
-    if (!products::all().find(options.settings.app).traits().join.isUseful) {
+    if (!diagnosis::knownProducts().find(options.settings.app).traits().join.isUseful) {
         options::reject("Invalid application for a node: expected " + formatJoinableApplications() +
                         ". To observe the cluster instead, run swimscope-node status.");
     }

@@ -6,10 +6,10 @@
 
 #include "engine/common/base/redactor.h"
 #include "engine/common/platform/file.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/prepared_message.h"
 #include "engine/monitor/session/settings/settings.h"
 #include "engine/node/wire/limits.h"
-#include "engine/products/products.h"
 #include "engine/programs/cli/commands/poll_program.h"
 #include "engine/programs/cli/commands/subcommands.h"
 #include "engine/programs/cli/output/feed_text.h"
@@ -186,13 +186,13 @@ void SendProgram::handleResult(const events::CommandResult& result) {
 
 base::Status SendProgram::checkGossipedMessage() const {
     const diagnosis::Product& cluster =
-        products::all().findProduct(products::all().detectState(*m_view));
+        diagnosis::knownProducts().findProduct(diagnosis::knownProducts().detectState(*m_view));
     std::vector<diagnosis::Recipient> peers;
     for (const poller::ViewRow& row : m_view->rows) {
         if (row.name() != m_options.settings.name && row.state != wire::NodeState::Left) {
             peers.push_back(
-                diagnosis::findRecipient(products::all(), cluster, row.name(),
-                                         products::all().describeMember(*row.identity)));
+                diagnosis::findRecipient(diagnosis::knownProducts(), cluster, row.name(),
+                                         diagnosis::knownProducts().describeMember(*row.identity)));
         }
     }
     const events::MessageRequest request{

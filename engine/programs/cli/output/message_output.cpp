@@ -4,12 +4,12 @@
 
 #include "engine/common/base/format.h"
 #include "engine/common/base/redactor.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/monitor/events/payload_decoder.h"
 #include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
-#include "engine/products/products.h"
 #include "engine/programs/cli/output/feed_text.h"
 #include "engine/programs/cli/output/poll_text.h"
 #include "engine/programs/cli/output/status_text.h"
@@ -191,9 +191,9 @@ void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
     }
     JsonLine decoded;
     // A message can arrive before the first member list has identified the product.
-    const diagnosis::Product* product = &products::all().find(message.header->productId);
+    const diagnosis::Product* product = &diagnosis::knownProducts().find(message.header->productId);
     if (message.header->productId.empty() && message.payload->size() <= payload::kMaxDecodedBytes) {
-        product = products::all().findByMessage(*message.payload);
+        product = diagnosis::knownProducts().findByMessage(*message.payload);
     }
     if (!diagnosis::Recipient{product}.checkWritable()) {
         const auto payload = events::decodeMessage(*message.payload, product->traits().id);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/products/products.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/programs/cli/output/feed_json.h"
 #include "engine/programs/cli/output/status_json.h"
 #include "engine/programs/cli/output/wall_time.h"
@@ -59,7 +59,7 @@ JsonLine memberListJson(const poller::MemberView& view, const diagnosis::ViewMat
         answer.add("reason", view.reason);
     }
     std::vector<JsonLine> members;
-    const diagnosis::Product& product = products::all().findProduct(view.state);
+    const diagnosis::Product& product = diagnosis::knownProducts().findProduct(view.state);
     const auto observer = views.findObserver(diagnosis::ObserverKey(view));
     for (const poller::ViewRow& row : view.rows) {
         const auto member = observer ? views.findMember(row.name()) : std::nullopt;

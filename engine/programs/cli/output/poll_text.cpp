@@ -6,10 +6,10 @@
 
 #include "engine/common/base/natural_order.h"
 #include "engine/common/base/text_list.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/tags.h"
-#include "engine/products/products.h"
 #include "engine/programs/cli/output/feed_text.h"
 #include "engine/programs/cli/output/status_text.h"
 
@@ -126,7 +126,7 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
     if (view.partial) {
         text += "Incomplete response: " + printable(view.reason) + "\n";
     }
-    const diagnosis::Product& product = products::all().findProduct(view.state);
+    const diagnosis::Product& product = diagnosis::knownProducts().findProduct(view.state);
     std::vector<TableRow> rows{
         {"NODE", "ADDRESS", "STATE", "TYPE", "VERSION", "DC", "INCARNATION", "TAGS"}};
     std::vector<poller::ViewRow> sorted(view.rows.begin(), view.rows.end());
@@ -136,7 +136,7 @@ std::string viewText(const poller::MemberView& view, const TextStyle& style) {
     std::vector<NodeMetadata> metadata;
     for (const poller::ViewRow& row : sorted) {
         const app_protocols::MemberRole role =
-            agentRole(products::all().describeMember(row.identity->meta()));
+            agentRole(diagnosis::knownProducts().describeMember(row.identity->meta()));
         rows.push_back({printableName(row.name()), row.identity->address().toString(),
                         TableCell(wire::stateName(row.state), stateColor(row.state)),
                         printable(role.role), printable(role.version), printable(role.datacenter),

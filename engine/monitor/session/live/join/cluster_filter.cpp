@@ -4,12 +4,12 @@
 #include <unordered_set>
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/node/app_protocols/envelope/envelope.h"
 #include "engine/node/app_protocols/member_role.h"
 #include "engine/node/app_protocols/message_kind.h"
 #include "engine/node/app_protocols/serf/serf_state_codec.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -92,8 +92,8 @@ ClusterFilter::PeerList ClusterFilter::readList(const poller::MemberView& view) 
     if (!isSearching()) {
         return list;
     }
-    if (const poller::DecodedStateRef state = products::all().detectState(view)) {
-        addSerfNames(list, products::all().findProduct(state).listMemberNames(*state));
+    if (const poller::DecodedStateRef state = diagnosis::knownProducts().detectState(view)) {
+        addSerfNames(list, diagnosis::knownProducts().findProduct(state).listMemberNames(*state));
     }
     return list;
 }

@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/node/app_protocols/member_role.h"
 #include "engine/node/swim/key_policy.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -46,8 +46,9 @@ std::optional<base::Phrase> checkEditedTags(const LiveSettings& settings,
     if (view) {
         for (const poller::ViewRow& peer : view->rows) {
             const app_protocols::MemberRole role =
-                products::all().describeMember(peer.identity->meta());
-            if (auto reason = products::all().find(role.productId).checkTags(tags, role)) {
+                diagnosis::knownProducts().describeMember(peer.identity->meta());
+            if (auto reason =
+                    diagnosis::knownProducts().find(role.productId).checkTags(tags, role)) {
                 return reason;
             }
         }
@@ -121,7 +122,8 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
                                             const MetadataEdit& edit) {
     LiveSettings edited = config.settings;
     const NodeSetup setup = planJoin(config, facts).setup;
-    const auto trial = products::all().find(setup.app).makeProtocol(makeAppOptions(edited, setup));
+    const auto trial =
+        diagnosis::knownProducts().find(setup.app).makeProtocol(makeAppOptions(edited, setup));
     base::Status status =
         std::visit([&](const auto& command) { return applyEdit(command, *trial, edited); }, edit);
     if (!status) {

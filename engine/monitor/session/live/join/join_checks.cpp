@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -237,8 +237,8 @@ io::Task<bool> JoinChecks::isRunningAt(std::string name, base::Endpoint address)
 
 io::Task<std::optional<base::Phrase>> JoinChecks::checkSerfName(std::string name,
                                                                 poller::MemberViewRef view) {
-    const poller::DecodedStateRef state = products::all().detectState(*view);
-    const diagnosis::Product& product = products::all().findProduct(state);
+    const poller::DecodedStateRef state = diagnosis::knownProducts().detectState(*view);
+    const diagnosis::Product& product = diagnosis::knownProducts().findProduct(state);
     const poller::ViewRow* row = view->find(name);
     if (!product.traits().usesSerfProtocol() || isSwimscopeRow(row)) {
         co_return std::nullopt;

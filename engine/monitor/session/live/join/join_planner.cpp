@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/common/base/seed.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/join_risk_text.h"
 #include "engine/monitor/session/demo/demo_identity.h"
 #include "engine/monitor/session/live/join/seed_cluster_check.h"
@@ -14,7 +15,6 @@
 #include "engine/node/app_protocols/member_role.h"
 #include "engine/node/wire/limits.h"
 #include "engine/payload/payload.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -181,13 +181,14 @@ std::optional<base::Phrase> describeApplicationRisk(const LiveSettings& settings
         return risk;
     }
     return settings.allowServerTags ? std::nullopt
-                                    : products::all().describeJoinRestriction(view.rows);
+                                    : diagnosis::knownProducts().describeJoinRestriction(view.rows);
 }
 
 /// Returns the Serf tags in which all `peers` have an address, and which `meta` lacks. Consul and
 /// Nomad have none, because the effects of their tags are known.
 std::vector<std::string> findMissingAddressTags(const ProgramRows& peers, base::BytesView meta) {
-    if (peers.empty() || products::all().describeMember(peers.front().identity->meta()).isAgent) {
+    if (peers.empty() ||
+        diagnosis::knownProducts().describeMember(peers.front().identity->meta()).isAgent) {
         return {};
     }
     app_protocols::Tags common = app_protocols::readTagsAsSerf(peers.front().identity->meta());
@@ -403,8 +404,8 @@ std::optional<base::Phrase> describeLoopbackExposure(const LiveSettings& setting
 }
 
 ExposedValues planExposedValues(const LiveSettings& settings, const NodeSetup& setup) {
-    return readExposedValues(
-        setup, *products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup)));
+    return readExposedValues(setup, *diagnosis::knownProducts().find(setup.app).makeProtocol(
+                                        makeAppOptions(settings, setup)));
 }
 
 /// Lists the risks of a node with `setup` in the cluster of `facts.view`. The join dialog shows the
@@ -523,7 +524,7 @@ app_protocols::AppOptions makeAppOptions(const LiveSettings& settings, const Nod
 }
 
 const diagnosis::Product& detectProduct(const poller::MemberView& view) {
-    return products::all().findProduct(products::all().detectState(view));
+    return diagnosis::knownProducts().findProduct(diagnosis::knownProducts().detectState(view));
 }
 
 bool isUnknownProgram(const poller::MemberView& view, const std::string& self) {
@@ -582,7 +583,7 @@ PlannedJoin planJoin(const SessionConfig& config, const JoinFacts& facts) {
     const LiveSettings& settings = config.settings;
     NodeSetup setup = facts.fixedSetup ? *facts.fixedSetup : selectSetup(config, facts);
     const auto protocol =
-        products::all().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
+        diagnosis::knownProducts().find(setup.app).makeProtocol(makeAppOptions(settings, setup));
     const ExposedValues values = readExposedValues(setup, *protocol);
     events::JoinPlan plan{.name = setup.name,
                           .app = setup.app,

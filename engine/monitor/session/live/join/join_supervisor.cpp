@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "engine/common/base/check.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/poller/doctor/version_ranges.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/live/join/key_change.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -601,7 +601,7 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
     if (setup.name != m_config.settings.name) {
         m_settings.setName(setup.name, m_config.hasDefaultName);
         const base::Phrase& reason =
-            products::all().find(m_detectedApp).traits().join.lastNameReason;
+            diagnosis::knownProducts().find(m_detectedApp).traits().join.lastNameReason;
         if (!reason.empty()) {
             m_outbox.notify(NoticeSeverity::Info,
                             base::phrase("Joining as {0}, because {1}.", setup.name, reason));

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "engine/common/base/redactor.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/poller/limits.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/outbox/message_nodes.h"
 #include "engine/node/swim/limits.h"
 #include "engine/node/swim/membership/member_table.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -120,7 +120,8 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     app_protocols::AppOptions appOptions = makeAppOptions(settings, m_setup);
     appOptions.retransmitMult = options->retransmitMult;
     appOptions.seed = m_environment.drawSeed();
-    auto protocol = products::all().find(m_setup.app).makeProtocol(std::move(appOptions));
+    auto protocol =
+        diagnosis::knownProducts().find(m_setup.app).makeProtocol(std::move(appOptions));
     // The tags are larger in JSON than in the formats that checkSettings() has tried.
     if (base::Status status =
             settings.tags.empty() ? base::Status() : protocol->setTags(settings.tags);

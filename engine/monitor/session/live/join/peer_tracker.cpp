@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/node/swim/membership/member_table.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -158,7 +158,7 @@ JoinStateInputs PeerTracker::update(const swim::Node* node) {
     inputs.unrefutable = m_ownEntry.isUnrefutable;
     countListings(inputs);
     inputs.refusalAdvice =
-        products::all().find(m_monitor.status().productId).traits().join.refusalAdvice;
+        diagnosis::knownProducts().find(m_monitor.status().productId).traits().join.refusalAdvice;
     inputs.hasNode = node != nullptr;
     if (!node) {
         // Peers can list only an earlier node.

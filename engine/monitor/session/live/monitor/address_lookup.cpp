@@ -2,9 +2,9 @@
 
 #include <variant>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/session/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -37,7 +37,7 @@ std::optional<poller::SendAppQuery> AddressLookup::makeStatusQuery(
             continue;
         }
         ++decoded;
-        const diagnosis::Product& product = products::all().findProduct(view.state);
+        const diagnosis::Product& product = diagnosis::knownProducts().findProduct(view.state);
         if (const auto clock =
                 view.state ? product.findLookupClock(*view.state, node) : std::nullopt) {
             return poller::SendAppQuery{

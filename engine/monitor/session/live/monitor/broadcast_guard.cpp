@@ -2,21 +2,21 @@
 
 #include <algorithm>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/node/app_protocols/member_role.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
 namespace {
 
 bool isKnownProduct(const diagnosis::Product& product) {
-    return &product != &products::all().plain();
+    return &product != &diagnosis::knownProducts().plain();
 }
 
 bool isProductNamed(const LiveSettings& settings) {
     const bool hasAgentConfig =
         settings.agent.location != diagnosis::ConfiguredAgent::Location::None;
-    return hasAgentConfig || isKnownProduct(products::all().find(settings.app));
+    return hasAgentConfig || isKnownProduct(diagnosis::knownProducts().find(settings.app));
 }
 
 /// A dead node counts too, because it may still run.
@@ -29,7 +29,7 @@ bool listsOnlySwimscopeNodes(const poller::MemberView& view) {
 }  // namespace
 
 bool relaysBroadcasts(const poller::MemberView& view) {
-    const diagnosis::ProductList& products = products::all();
+    const diagnosis::ProductList& products = diagnosis::knownProducts();
     return isKnownProduct(products.findProduct(products.detectState(view))) ||
            listsOnlySwimscopeNodes(view);
 }

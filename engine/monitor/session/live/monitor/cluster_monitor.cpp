@@ -4,12 +4,12 @@
 #include <map>
 #include <utility>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/member_conversion.h"
 #include "engine/monitor/session/outbox/message_nodes.h"
 #include "engine/node/app_protocols/incoming.h"
 #include "engine/payload/gossip_keys.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -19,9 +19,9 @@ namespace {
 diagnosis::EndpointDiagnosis diagnoseForApp(const poller::EndpointCheckResult& check,
                                             const LiveSettings& settings) {
     diagnosis::EndpointDiagnosis result =
-        diagnosis::diagnoseEndpoint(check, products::all(), settings.agent);
+        diagnosis::diagnoseEndpoint(check, diagnosis::knownProducts(), settings.agent);
     const poller::CheckResponse* standard = check.find(poller::CheckKind::AsConfigured);
-    if (products::all().find(settings.app).traits().isTcpOnly && standard &&
+    if (diagnosis::knownProducts().find(settings.app).traits().isTcpOnly && standard &&
         standard->reply == poller::CheckReply::MemberList) {
         result.cause = diagnosis::CauseCode::OtherTransport;
         result.text = base::phrase("The node at {0} does not use the dskit transport.",
@@ -472,8 +472,8 @@ void ClusterMonitor::handleView(base::Instant now, const poller::MemberViewRef& 
     if (!isFirstView) {
         return;
     }
-    const poller::DecodedStateRef state = products::all().detectState(*view);
-    m_isSerf = products::all().findProduct(state).traits().usesSerfProtocol();
+    const poller::DecodedStateRef state = diagnosis::knownProducts().detectState(*view);
+    m_isSerf = diagnosis::knownProducts().findProduct(state).traits().usesSerfProtocol();
     if (m_config.settings.autoStart) {
         startSamplingIfObserving();
     }

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "engine/monitor/diagnosis/findings/incident.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/session/limits.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -41,7 +41,7 @@ LiveAnalyzer::LiveAnalyzer(base::Instant now, std::string_view application,
                            const Environment& environment, EventOutbox& outbox)
     : m_environment(environment),
       m_outbox(outbox),
-      m_analyzer(products::all(), application),
+      m_analyzer(diagnosis::knownProducts(), application),
       m_status(std::make_shared<const diagnosis::ClusterStatus>()),
       m_clocks(environment.clocksAt(now)) {}
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/poller/traffic_budget.h"
 #include "engine/monitor/session/host/address_choice.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/live/monitor/broadcast_guard.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -28,7 +28,7 @@ base::Status PollerHost::bind() {
     poller::PollerOptions options;
     options.contacts = m_contacts;
     options.relaysBroadcasts = relaysBroadcasts;
-    options.tcpOnly = products::all().find(m_config.settings.app).traits().isTcpOnly;
+    options.tcpOnly = diagnosis::knownProducts().find(m_config.settings.app).traits().isTcpOnly;
     if (m_config.settings.allowReverseProbes) {
         options.self = m_address;
     }

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "engine/monitor/diagnosis/limits.h"
+#include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/state/member_index.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
-#include "engine/products/products.h"
 
 namespace swimscope::session {
 
@@ -20,7 +20,7 @@ std::optional<RaftTarget> makeAgentTarget(const diagnosis::MemberStatus& member,
     if (!isServer && !isLocal) {
         return std::nullopt;
     }
-    const auto& traits = products::all().find(member.role()->productId).traits().servers;
+    const auto& traits = diagnosis::knownProducts().find(member.role()->productId).traits().servers;
     if (!traits) {
         return std::nullopt;
     }
