@@ -38,6 +38,8 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 # No source imports a module, and a scan would preprocess each source twice.
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+# Also in a release build, reading a failed base::Result or an index out of range must abort.
+add_compile_definitions(_GLIBCXX_ASSERTIONS)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 

@@ -341,7 +341,7 @@ base::Status appendWireField(base::Bytes& out, const FieldKey& key, const json::
     }
     const base::Result<base::Bytes> content = encodeFieldContent(key, value, current);
     if (!content) {
-        return content.failure();
+        return content.error();
     }
     appendWireVarint(out, key.number << 3 | LengthDelimited);
     appendWithLength(out, *content);
@@ -379,7 +379,7 @@ base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message,
         for (const json::Value& value :
              isRepeated ? std::span(field.children) : std::span(&field, 1)) {
             if (const base::Status status = appendWireField(out, *key, value, current); !status) {
-                return status.failure();
+                return status.error();
             }
         }
     }
@@ -394,7 +394,7 @@ base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::V
     for (const json::Value& element : value.children) {
         const base::Result<base::Bytes> message = encodeProtobufMessage(element, current);
         if (!message) {
-            return message.failure();
+            return message.error();
         }
         appendWithLength(out, *message);
     }

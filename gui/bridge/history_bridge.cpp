@@ -40,7 +40,7 @@ base::Status HistoryBridge::Source::open() {
     if (!store) {
         auto opened = StoreReader::open(location, progress);
         if (!opened) {
-            return opened.failure();
+            return opened.error();
         }
         store = *std::move(opened);
     }
@@ -164,14 +164,14 @@ void HistoryBridge::refresh() {
                        lastChange = m_lastChange](StoreReader& store) -> Loaded {
         const auto info = store.readInfo();
         if (!info) {
-            return info.failure();
+            return info.error();
         }
         if (!info->extent || !isOutdated(*outline, *info->extent, lastChange)) {
             return std::pair(*info, outline);
         }
         auto loaded = store.readOutline(*info->extent);
         if (!loaded) {
-            return loaded.failure();
+            return loaded.error();
         }
         return std::pair(*info, std::make_shared<const recording::Summary>(*std::move(loaded)));
     };
@@ -200,12 +200,12 @@ void HistoryBridge::loadSummary() {
         if (isOutdated(*summary, range, lastChange)) {
             auto loaded = store.readSummary(range);
             if (!loaded) {
-                return loaded.failure();
+                return loaded.error();
             }
             summary = std::make_shared<const recording::Summary>(*std::move(loaded));
         }
         auto rtts = node ? store.readNodeRtt(node->wireBytes(), range) : base::Result<Rtts>(Rtts());
-        return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : rtts.failure();
+        return rtts ? Loaded(std::pair(summary, *std::move(rtts))) : rtts.error();
     };
     submit(m_summaryRequest, &HistoryBridge::loadSummary, load, [this, node](Loaded loaded) {
         if (!loaded) {

@@ -59,7 +59,7 @@ public:
             m_worker,
             [source = m_source, job = std::move(job)]() mutable {
                 const base::Status opened = source->open();
-                return opened ? job(*source->store) : Result(opened.failure());
+                return opened ? job(*source->store) : Result(opened.error());
             },
             *context, std::move(done));
     }

@@ -53,7 +53,7 @@ base::Result<std::unique_ptr<session::Session>> createSession(
     const ConnectionSettings& settings, std::shared_ptr<net::SharedClock> clock) {
     auto mapped = applyConsents(settings);
     if (!mapped) {
-        return mapped.failure();
+        return mapped.error();
     }
     return session::startLive(*std::move(mapped), ignoreWakeUp,
                               {.packets = settings.packets,

@@ -86,7 +86,7 @@ QString checkRecordingFile(const QString& path) {
     }
     const auto store = recording::StoreReader::open(
         QFile::encodeName(QFileInfo(path).absoluteFilePath()).toStdString());
-    const auto info = store ? (*store)->readInfo() : store.failure();
+    const auto info = store ? (*store)->readInfo() : store.error();
     if (!info) {
         return translatePhrase(info.error().phrase());
     }

@@ -135,7 +135,7 @@ void LabWindow::openContents() {
 QString LabWindow::openScript(const std::string& text, const sim::ScriptOverrides& overrides) {
     auto lesson = lab::readLesson(text, overrides);
     if (!lesson) {
-        return translatePhrase(lesson.error());
+        return translatePhrase(lesson.error().text);
     }
     if (lab::countNodes(lesson->script) > lab::kMaxNodes) {
         return tr("The lab shows at most %1 nodes. Run larger clusters with “swimscope-node "
@@ -143,7 +143,7 @@ QString LabWindow::openScript(const std::string& text, const sim::ScriptOverride
             .arg(lab::kMaxNodes);
     }
     if (const base::Status staged = lab::stageLesson(*lesson); !staged) {
-        return translatePhrase(staged.error());
+        return translatePhrase(staged.error().text);
     }
     m_workspace->openLesson(*std::move(lesson));
     return {};
@@ -163,7 +163,7 @@ QString LabWindow::openLesson(int index) {
 QString LabWindow::openFile(const QString& path, const sim::ScriptOverrides& overrides) {
     const auto text = base::readTextFile(QFile::encodeName(path).toStdString(), lab::kMaxFileBytes);
     if (!text) {
-        return translatePhrase(text.error());
+        return translatePhrase(text.error().text);
     }
     QString error;
     if (!lab::isSavedRun(*text)) {
@@ -171,7 +171,7 @@ QString LabWindow::openFile(const QString& path, const sim::ScriptOverrides& ove
     } else if (auto saved = lab::readRun(*text)) {
         m_workspace->openRun(*std::move(saved));
     } else {
-        error = translatePhrase(saved.error());
+        error = translatePhrase(saved.error().text);
     }
     return error.isEmpty() ? error : tr("Cannot open %1: %2").arg(path, error);
 }
@@ -192,7 +192,8 @@ void LabWindow::askForFreeLab() {
     }
     if (dialog.exec() == QDialog::Accepted) {
         const auto lesson = lab::makeFreeLab(dialog.settings());
-        showOpenError(lesson ? openScript(lesson->source, {}) : translatePhrase(lesson.error()));
+        showOpenError(lesson ? openScript(lesson->source, {})
+                             : translatePhrase(lesson.error().text));
     }
 }
 

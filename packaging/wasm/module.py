@@ -23,7 +23,9 @@ PARTIAL_LAYERS = {
     "payload": ("go_time.cpp", "json_scalars.cpp", "msgpack_json.cpp", "notation.cpp"),
 }
 # Like the native build, this sets no floating-point option, which could change the traces.
-OPTIONS = ("-std=c++23", "-Os", "-s", "-mexec-model=reactor", "-Wl,-z,stack-size=1048576")
+# Zig restores the function std::unexpected() of C++14, which collides with the class of C++23.
+OPTIONS = ("-std=c++23", "-Os", "-s", "-mexec-model=reactor", "-Wl,-z,stack-size=1048576",
+           "-U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS")
 
 
 def write_unity_source(layer):

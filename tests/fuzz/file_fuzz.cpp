@@ -14,7 +14,7 @@ namespace {
 
 template <typename Read>
 void requireValueOrError(const Read& read) {
-    require(read || !read.error().empty());
+    require(read || !read.error().text.empty());
 }
 
 }  // namespace

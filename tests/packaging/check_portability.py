@@ -46,6 +46,8 @@ def make_compiler(prefix, target, clang_target, headers):
                               cwd=Path(empty.name).parent, capture_output=True, text=True).stderr
     command = [zig, "clang", "-x", "c++", "-target", clang_target, "-nostdinc", "-fsyntax-only", "-w"]
     command += [f"-D{macro}" for macro in re.findall(r"_LIBCPP[\w=]+", plan)]
+    # That function of C++14 collides with the class std::unexpected.
+    command.append("-U_LIBCPP_ENABLE_CXX17_REMOVED_UNEXPECTED_FUNCTIONS")
     for folder in ("libcxx/include", "libcxxabi/include", "include", *headers):
         command += ["-isystem", library / folder]
     return command

@@ -179,7 +179,7 @@ void ChaosRunner::apply(Cluster& cluster, const Fault& fault) {
     m_result.scriptLines.push_back("at " + formatScriptDuration(cluster.now().time_since_epoch()) +
                                    " " + formatFault(fault, nameOf));
     if (const auto status = cluster.apply(fault); !status) {
-        m_result.problems.push_back(m_result.scriptLines.back() + ": " + status.error());
+        m_result.problems.push_back(m_result.scriptLines.back() + ": " + status.error().text);
     }
 }
 

@@ -30,7 +30,7 @@ void IncidentEnvironment::logFault(const Fault& fault) const {
 void IncidentEnvironment::applyFault(const Fault& fault) {
     logFault(fault);
     if (const auto status = m_cluster.apply(fault); !status && logAction) {
-        logAction("  failed: " + status.error());
+        logAction("  failed: " + status.error().text);
     }
 }
 

@@ -41,7 +41,7 @@ struct DiagnosisOptions {
 int checkScript(const std::string& path) {
     constexpr std::size_t kMaxScriptBytes = 1 << 20;
     const auto text = base::readTextFile(path, kMaxScriptBytes);
-    const auto lesson = text ? lab::readLesson(*text) : text.failure();
+    const auto lesson = text ? lab::readLesson(*text) : text.error();
     if (!lesson) {
         std::cerr << "swimscope-study: " << lesson.error().phrase().english() << '\n';
         return kExitError;

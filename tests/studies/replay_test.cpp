@@ -89,12 +89,12 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
     runIncident(incident);
     sink.writer.commit();
     auto store = recording::StoreReader::open(sink.writer.state().location);
-    ASSERT_TRUE(store) << store.error().text();
+    ASSERT_TRUE(store) << store.error().english();
 
     ComparingSink::Results replayed;
     const base::Status played = recording::Replayer(**store).play(
         base::WallTime::max(), [&](const events::FeedRecord& record) { replayed.add(record); });
-    ASSERT_TRUE(played) << played.error().text();
+    ASSERT_TRUE(played) << played.error().english();
     ASSERT_EQ(replayed.statuses.size(), sink.live.statuses.size());
     for (std::size_t i = 0; i < replayed.statuses.size() && !testing::Test::HasFailure(); ++i) {
         expectSameStatus(*sink.live.statuses[i], *replayed.statuses[i]);
@@ -105,7 +105,7 @@ void checkReplay(const std::string& scenario, AccessMode mode) {
     for (const std::size_t percent : {99u, 40u, 70u}) {
         const base::WallTime time = sink.live.times[sink.live.times.size() * percent / 100];
         const auto step = replayer.seek(time);
-        ASSERT_TRUE(step) << step.error().text();
+        ASSERT_TRUE(step) << step.error().english();
         const auto last = std::ranges::upper_bound(sink.live.times, time) - 1;
         const auto index = static_cast<std::size_t>(last - sink.live.times.begin());
         expectSameStatus(*sink.live.statuses[index], *replayer.status());

@@ -18,16 +18,16 @@ inline base::Status analyzeRecordedInputs(
     const std::function<void(const diagnosis::ClusterStatusRef&)>& onStatus) {
     const auto reader = recording::StoreReader::open(path);
     if (!reader) {
-        return reader.failure();
+        return reader.error();
     }
     const auto segments = (*reader)->listSegments();
     if (!segments) {
-        return segments.failure();
+        return segments.error();
     }
     for (const recording::SegmentInfo& segment : *segments) {
         const auto bytes = (*reader)->readSegment(segment.id);
         if (!bytes) {
-            return bytes.failure();
+            return bytes.error();
         }
         recording::SegmentDecoder decoder;
         base::BytesView rest = *bytes;
@@ -42,7 +42,7 @@ inline base::Status analyzeRecordedInputs(
             }
         }
         if (!next) {
-            return next.failure();
+            return next.error();
         }
     }
     return {};

@@ -16,7 +16,7 @@ inline wire::Security makeSecurity(const std::vector<base::Bytes>& keys, std::st
     auto ring =
         wire::Keyring::create(keys, keys.empty() ? base::BytesView{} : base::BytesView(keys[0]));
     if (!ring) {
-        throw std::runtime_error(ring.error());
+        throw std::runtime_error(ring.error().text);
     }
     security.keyring = std::move(*ring);
     security.label = std::move(label);

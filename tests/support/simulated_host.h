@@ -46,7 +46,7 @@ public:
                                      .tunePoller = withSeededNonces(context.tunePoller),
                                      .tuneNode = withSeededNonces(context.tuneNode)});
         if (!config) {
-            return config.failure();
+            return config.error();
         }
         config->isRemote = isRemote;
         m_engine = std::make_unique<LiveEngine>(now(), *std::move(config), *this);

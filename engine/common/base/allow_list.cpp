@@ -55,7 +55,7 @@ Result<AllowList> AllowList::parse(std::span<const std::string> blocks) {
     for (const std::string& text : blocks) {
         auto block = Cidr::parse(text);
         if (!block) {
-            return block.failure();
+            return block.error();
         }
         list.m_blocks.push_back(*block);
     }

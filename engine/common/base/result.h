@@ -1,9 +1,10 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <expected>
+#include <ostream>
+#include <string>
 #include <utility>
-#include <variant>
 
 #include "engine/common/base/localized_text.h"
 
@@ -49,49 +50,31 @@ struct Error {
     Error() = default;
     Error(LocalizedText description, ErrorCode cause = ErrorCode::Other)
         : text(std::move(description)), code(cause) {}
-    /// Deleted, because `Error{result.error()}` would lose the error code. Use `result.failure()`.
+    /// Deleted, because `Error{other.text}` would lose the error code.
     Error(const ErrorText&) = delete;
+
+    const Phrase& phrase() const { return text.phrase(); }
+    const std::string& english() const { return text.text(); }
+
+    /// Lets a function fail with `return Error{...}`, and forward with `return result.error()`.
+    template <typename Value>
+    operator std::expected<Value, Error>() const {
+        return std::unexpected(*this);
+    }
+    friend std::ostream& operator<<(std::ostream& out, const Error& error) {
+        return out << error.text;
+    }
 
     ErrorText text;
     ErrorCode code = ErrorCode::Other;
 };
 
 /// Either a value or an Error. Used instead of exceptions, so that input from peers never throws.
-template <typename T>
-class [[nodiscard]] Result {
-public:
-    Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
-
-    explicit operator bool() const { return m_state.index() == 0; }
-    const T& operator*() const& { return std::get<0>(m_state); }
-    T& operator*() & { return std::get<0>(m_state); }
-    T&& operator*() && { return std::get<0>(std::move(m_state)); }
-    const T* operator->() const { return &std::get<0>(m_state); }
-    T* operator->() { return &std::get<0>(m_state); }
-    /// Returns the error message. Valid only if there is no value.
-    const ErrorText& error() const { return std::get<1>(m_state).text; }
-    /// Returns the error with its code. Valid only after a failure.
-    const Error& failure() const { return std::get<1>(m_state); }
-
-private:
-    std::variant<T, Error> m_state;
-};
+/// Reading the wrong one aborts, because the build enables the assertions of libstdc++.
+template <typename Value>
+using Result = std::expected<Value, Error>;
 
 /// Success or an Error, for operations that return no value.
-class [[nodiscard]] Status {
-public:
-    Status() = default;
-    Status(Error error) : m_error(std::move(error)) {}
-
-    explicit operator bool() const { return !m_error.has_value(); }
-    /// Returns the error message. Valid only on failure.
-    const ErrorText& error() const { return m_error->text; }
-    /// Returns the error with its code. Valid only after a failure.
-    const Error& failure() const { return *m_error; }
-
-private:
-    std::optional<Error> m_error;
-};
+using Status = Result<void>;
 
 }  // namespace swimscope::base

@@ -80,7 +80,7 @@ base::Result<spdlog::sink_ptr> openFile(const std::string& path) {
         return failure(base::phrase("not a regular file"));
     }
     if (const base::Status allowed = base::checkOutputPath(path); !allowed) {
-        return allowed.failure();
+        return allowed.error();
     }
     spdlog::file_event_handlers handlers;
     handlers.before_open = [](const std::string& file) {
@@ -105,7 +105,7 @@ base::Result<Output> openOutput(const Options& options) {
     const auto sink =
         output.isStderr ? spdlog::sink_ptr(std::make_shared<StderrSink>()) : openFile(options.file);
     if (!sink) {
-        return sink.failure();
+        return sink.error();
     }
     output.thread = std::make_shared<spdlog::details::thread_pool>(kQueuedLines, 1);
     output.logger = std::make_shared<spdlog::async_logger>(
@@ -141,7 +141,7 @@ void replaceOutput(Output output) {
 base::Status configure(const Options& options) {
     auto output = openOutput(options);
     if (!output) {
-        return output.failure();
+        return output.error();
     }
     [[maybe_unused]] static const int registered = std::atexit([] { replaceOutput({}); });
     processLog().threshold = options.verbosity >= 2 ? Level::Debug : Level::Info;

@@ -132,7 +132,7 @@ base::Result<std::unique_ptr<Sockets>> Sockets::bind(Loop& loop,
         }
         auto bound = bindEndpoint(loop, endpoint);
         if (!bound) {
-            return bound.failure();
+            return bound.error();
         }
         sockets->m_boundSockets.push_back(*std::move(bound));
     }

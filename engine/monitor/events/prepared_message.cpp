@@ -28,9 +28,9 @@ base::Status checkMessageRecipients(const MessageRequest& request, const SendCon
         }
         if (!status) {
             const bool acceptsOtherPayloads = bool(recipient.checkNonMemberMessage());
-            return base::Error{status.error(), acceptsOtherPayloads
-                                                   ? base::ErrorCode::InvalidArgument
-                                                   : base::ErrorCode::Rejected};
+            return base::Error{status.error().text, acceptsOtherPayloads
+                                                        ? base::ErrorCode::InvalidArgument
+                                                        : base::ErrorCode::Rejected};
         }
     }
     if (request.payload.empty()) {
@@ -49,7 +49,7 @@ base::Result<swim::Broadcast> encodeUserMessage(const MessageRequest& request,
         auto bytes =
             encoder.protocol.wrapMessage(request.payload, request.contentType, encoder.now);
         if (!bytes) {
-            return bytes.failure();
+            return bytes.error();
         }
         return swim::Broadcast{*std::move(bytes)};
     }
@@ -84,7 +84,7 @@ PreparedMessage checkUserMessage(const MessageRequest& request, const SendContex
 base::Status checkEventRecipients(const MessageRequest& request, const SendContext& context) {
     if (const base::Status status = diagnosis::Recipient{context.cluster}.checkWritable();
         !status) {
-        return base::Error{status.error(), base::ErrorCode::Rejected};
+        return base::Error{status.error().text, base::ErrorCode::Rejected};
     }
     if (!context.usesSerfProtocol()) {
         return base::Error{
@@ -93,7 +93,7 @@ base::Status checkEventRecipients(const MessageRequest& request, const SendConte
     }
     for (const diagnosis::Recipient& recipient : request.recipients) {
         if (const base::Status status = recipient.checkUserEvent(); !status) {
-            return base::Error{status.error(), base::ErrorCode::Rejected};
+            return base::Error{status.error().text, base::ErrorCode::Rejected};
         }
     }
     return {};
@@ -170,7 +170,7 @@ PreparedMessage prepareMessage(const MessageRequest& request, const SendContext&
     if (encoded) {
         prepared.encoded = *std::move(encoded);
     } else {
-        prepared.status = encoded.failure();
+        prepared.status = encoded.error();
     }
     return prepared;
 }

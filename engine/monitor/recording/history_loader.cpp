@@ -12,7 +12,7 @@ std::optional<diagnosis::HistoryRestored> readSavedHistory(const std::string& pa
         return std::nullopt;
     }
     const auto reader = StoreReader::open(path);
-    auto history = reader ? (*reader)->readLastState() : reader.failure();
+    auto history = reader ? (*reader)->readLastState() : reader.error();
     if (!history) {
         return std::nullopt;
     }

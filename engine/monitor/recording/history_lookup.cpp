@@ -74,7 +74,7 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
     std::vector<HistoryCandidate> candidates;
     for (std::string& path : paths) {
         const auto reader = StoreReader::open(path);
-        const auto last = reader ? (*reader)->readConnection() : reader.failure();
+        const auto last = reader ? (*reader)->readConnection() : reader.error();
         if (!last) {
             continue;
         }
@@ -91,7 +91,7 @@ std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) 
 /// Returns no nodes for an unreadable file.
 std::vector<diagnosis::SavedMember> readSavedNodesFrom(const std::string& path) {
     const auto reader = StoreReader::open(path);
-    auto nodes = reader ? (*reader)->readSavedNodes() : reader.failure();
+    auto nodes = reader ? (*reader)->readSavedNodes() : reader.error();
     return nodes ? *std::move(nodes) : std::vector<diagnosis::SavedMember>();
 }
 
@@ -113,7 +113,7 @@ std::optional<SavedCluster> describeSavedCluster(const HistoryCandidate& candida
                                                  const std::vector<diagnosis::SavedMember>& nodes) {
     constexpr std::size_t kMaxNodeSeeds = 5;
     const auto reader = StoreReader::open(candidate.path);
-    const auto info = reader ? (*reader)->readInfo() : reader.failure();
+    const auto info = reader ? (*reader)->readInfo() : reader.error();
     if (!info || !info->extent) {
         return std::nullopt;
     }

@@ -90,7 +90,7 @@ base::Status Replayer::Impl::advance(const SegmentInfo& info, base::WallTime tim
     base::Status result;
     if (needsRead) {
         auto read = store.readSegment(info.id);
-        result = read ? base::Status() : read.failure();
+        result = read ? base::Status() : read.error();
         bytes = read ? *std::move(read) : base::Bytes();
     }
     if (result) {
@@ -146,7 +146,7 @@ base::Status Replayer::Impl::decodeNext() {
     const bool isFirst = offset == 0;
     auto decoded = decoder->decode(rest);
     if (!decoded) {
-        return decoded.failure();
+        return decoded.error();
     }
     offset = bytes.size() - rest.size();
     next = *std::move(decoded);
@@ -219,7 +219,7 @@ Replayer::~Replayer() = default;
 base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
     const auto segments = m_impl->store.listSegments();
     if (!segments) {
-        return segments.failure();
+        return segments.error();
     }
     if (segments->empty()) {
         return base::Error{base::phrase("Cannot replay: the recording is empty")};
@@ -255,7 +255,7 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
     };
     for (auto info = step.isReset || !entersNext ? target : target - 1; info <= target; ++info) {
         if (const base::Status advanced = m_impl->advance(*info, time, collect); !advanced) {
-            return advanced.failure();
+            return advanced.error();
         }
     }
     std::ranges::move(digest.records(), std::back_inserter(step.records));
@@ -269,7 +269,7 @@ base::Result<ReplayStep> Replayer::seek(base::WallTime time) {
 base::Status Replayer::play(base::WallTime time, const RecordHandler& onRecord) {
     const auto segments = m_impl->store.listSegments();
     if (!segments) {
-        return segments.failure();
+        return segments.error();
     }
     for (const SegmentInfo& info : *segments) {
         if (info.time.from <= time && (!m_impl->segment || info.id >= m_impl->segment->id)) {

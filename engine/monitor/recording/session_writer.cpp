@@ -146,7 +146,7 @@ void SessionWriter::reconfigure(RecordingSettings settings, bool clear) {
         openInMemory({});
     }
     if (!deleted) {
-        openInMemory(deleted.failure());
+        openInMemory(deleted.error());
     }
 }
 
@@ -242,7 +242,7 @@ void SessionWriter::followClock(base::WallTime time) {
         m_segment.clear();
         ++m_generation;
     } else if (m_state.isPersistent) {
-        openInMemory(rewound.failure());
+        openInMemory(rewound.error());
     }
 }
 
@@ -339,7 +339,7 @@ std::optional<events::JournalHistory> SessionWriter::takeJournalHistory() {
     m_journalSource = source;
     const auto reader = StoreReader::open(m_state.location);
     const auto history =
-        reader ? (*reader)->readJournal(m_journalStart.value_or(m_now)) : reader.failure();
+        reader ? (*reader)->readJournal(m_journalStart.value_or(m_now)) : reader.error();
     return history ? *history : events::JournalHistory();
 }
 
@@ -417,11 +417,11 @@ void SessionWriter::openPersistent() {
         m_settings.folder.empty() ? base::Status() : createHistoryFolder(m_settings.folder);
     if (opened) {
         opened = open(m_path);
-        if (!opened && setAside(m_path, opened.failure())) {
+        if (!opened && setAside(m_path, opened.error())) {
             opened = open(m_path);
         }
     }
-    const bool isLocked = !opened && opened.failure().code == base::ErrorCode::Locked;
+    const bool isLocked = !opened && opened.error().code == base::ErrorCode::Locked;
     const bool isSavedElsewhere = isLocked && m_settings.file.empty();
     if (isSavedElsewhere) {
         opened = storage::makeSharedHistoryError();
@@ -430,9 +430,9 @@ void SessionWriter::openPersistent() {
         m_state.isPersistent = true;
         m_state.error = {};
     } else if (m_store) {
-        setError(opened.failure());
+        setError(opened.error());
     } else {
-        openInMemory(opened.failure());
+        openInMemory(opened.error());
     }
     m_state.isSavedElsewhere = isSavedElsewhere;
 }
@@ -442,7 +442,7 @@ void SessionWriter::openInMemory(const base::Error& error) {
     m_state.isPersistent = false;
     setError(error);
     if (const base::Status opened = open(makeMemoryLocation()); !opened) {
-        setError(opened.failure());
+        setError(opened.error());
     }
 }
 
@@ -475,7 +475,7 @@ bool SessionWriter::setAside(const std::string& path, const base::Error& error) 
 base::Status SessionWriter::open(const std::string& location) {
     auto store = StoreWriter::open(location, m_settings.clusterName, m_settings.includePayloads);
     if (!store) {
-        return store.failure();
+        return store.error();
     }
     (*store)->setExceptions(m_exceptions);
     if (m_settings.isLiveCopy) {
@@ -535,8 +535,8 @@ void SessionWriter::commit() {
         m_state.sizeBytes = m_store->sizeBytes();
     } else {
         const std::string failed = m_location;
-        openInMemory(stored.failure());
-        if (setAside(failed, stored.failure())) {
+        openInMemory(stored.error());
+        if (setAside(failed, stored.error())) {
             m_nextAttempt = m_now + kReopenInterval;
         }
     }

@@ -87,7 +87,7 @@ public:
         try {
             auto session = std::make_unique<Self>(std::move(settings), std::move(onWake));
             if (const base::Status status = session->start(); !status) {
-                return status.failure();
+                return status.error();
             }
             return std::unique_ptr<Session>(std::move(session));
         } catch (const std::runtime_error& error) {

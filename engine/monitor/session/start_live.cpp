@@ -50,7 +50,7 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     if (!settings.capture.empty() && !context.peerTraffic) {
         auto traffic = PeerTraffic::readPipe(settings.capture);
         if (!traffic) {
-            return traffic.failure();
+            return traffic.error();
         }
         context.peerTraffic = *std::move(traffic);
     }
@@ -60,7 +60,7 @@ base::Result<std::unique_ptr<Session>> startLive(LiveSettings settings,
     auto checked = checkSettings(settings, std::move(context));
     if (!checked) {
         log.logStartError(checked.error().phrase());
-        return checked.failure();
+        return checked.error();
     }
     if (!settings.hasExternalEngine()) {
         return LiveSession::run(*std::move(checked), std::move(onWake));

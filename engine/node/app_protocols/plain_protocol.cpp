@@ -79,7 +79,7 @@ base::Status PlainProtocol::setTags(Tags tags) {
     }
     auto meta = encodeTags(tags, m_metaFormat);
     if (!meta) {
-        return meta.failure();
+        return meta.error();
     }
     if (meta->size() > kMaxMetaBytes) {
         return base::Error{

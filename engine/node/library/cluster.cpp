@@ -75,7 +75,7 @@ std::unique_ptr<Cluster> Cluster::create(Config config, Error& error) {
     }
     auto member = library::MemberThread::start(config, impl->inbox);
     if (!member) {
-        error = {library::toPublicCode(member.failure().code), capitalizeError(member.error())};
+        error = {library::toPublicCode(member.error().code), capitalizeError(member.error().text)};
         return nullptr;
     }
     impl->member = *std::move(member);
@@ -181,7 +181,7 @@ void Cluster::sendReliableToAddress(std::string_view address, Payload bytes, Com
     if (const auto to = parseDestination(address)) {
         m_impl->node().send({{to->toString(), std::move(done), *to}}, base::asBytes(bytes.view()));
     } else {
-        done(library::makeFailure(to.failure()));
+        done(library::makeFailure(to.error()));
     }
 }
 
@@ -197,7 +197,7 @@ void Cluster::sendToAddress(std::string_view address, Payload bytes, Completion 
         m_impl->node().postCommand(swim::SendToAddress{*to, base::toBytes(bytes.view())},
                                    std::move(done));
     } else {
-        done(library::makeFailure(to.failure()));
+        done(library::makeFailure(to.error()));
     }
 }
 
@@ -217,7 +217,7 @@ void Cluster::pingAddress(std::string_view address, Completion callback) {
     if (const auto to = parseDestination(address)) {
         node.postCommand(swim::SendPing{/*node=*/{}, *to}, std::move(done));
     } else {
-        done(library::makeFailure(to.failure()));
+        done(library::makeFailure(to.error()));
     }
 }
 

@@ -124,7 +124,7 @@ void Cluster::Impl::sendToPeers(std::string_view bytes, Callback callback, libra
 bool Cluster::Impl::refreshState() {
     std::string state = readState();
     if (const base::Status status = library::checkState(state); !status) {
-        reportFailure({}, library::toOperationResult(library::makeFailure(status.failure())));
+        reportFailure({}, library::toOperationResult(library::makeFailure(status.error())));
         return false;
     }
     member->setState(std::move(state), [](const swim::CommandResult&) {});

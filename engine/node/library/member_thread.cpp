@@ -51,13 +51,13 @@ swim::Command makeKeyCommand(KeyChange change, const base::Bytes& key) {
 base::Result<std::unique_ptr<MemberThread>> MemberThread::start(Config config, Inbox& inbox) {
     auto settings = parseConfig(config);
     if (!settings) {
-        return base::Error{settings.error(), base::ErrorCode::InvalidArgument};
+        return base::Error{settings.error().text, base::ErrorCode::InvalidArgument};
     }
     try {
         std::unique_ptr<MemberThread> member(
             new MemberThread(std::move(config), inbox, settings->options.tcpTimeout));
         if (const base::Status status = member->bind(*std::move(settings)); !status) {
-            return status.failure();
+            return status.error();
         }
         member->run();
         return member;
@@ -87,7 +87,7 @@ MemberThread::~MemberThread() {
 base::Status MemberThread::bind(Settings settings) {
     auto sockets = net::Sockets::bind(m_loop, settings.bind);
     if (!sockets) {
-        return sockets.failure();
+        return sockets.error();
     }
     const base::Endpoint bound = (*sockets)->localEndpoint();
     m_address = settings.advertise.value_or(bound);
@@ -108,7 +108,7 @@ base::Status MemberThread::bind(Settings settings) {
     options.bulkEvents = true;
     options.bindPort = bound.port;
     if (base::Status status = options.validate(); !status) {
-        return base::Error{status.error(), base::ErrorCode::InvalidArgument};
+        return base::Error{status.error().text, base::ErrorCode::InvalidArgument};
     }
     m_config.name = options.name;
     m_node = std::make_unique<swim::Node>(std::move(options), std::move(settings.security),
@@ -240,7 +240,7 @@ void MemberThread::send(std::vector<Recipient> recipients, base::BytesView paylo
                     m_sends.add({{std::move(recipient.name), message, recipient.address},
                                  std::move(recipient.done)});
                 } else {
-                    recipient.done(makeFailure(status.failure()));
+                    recipient.done(makeFailure(status.error()));
                 }
             }
             m_driver->flush();
@@ -255,7 +255,7 @@ void MemberThread::broadcast(std::string name, base::Bytes bytes, CompletionCall
                 status = checkSize("Broadcast", bytes.size(), m_node->payloadLimits().broadcast);
             }
             if (!status) {
-                done(makeFailure(status.failure()));
+                done(makeFailure(status.error()));
                 return;
             }
             auto finish = [this, start = m_loop.now(),
@@ -278,7 +278,7 @@ void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
 void MemberThread::setMeta(std::string meta, CompletionCallback done) {
     m_loop.post([this, meta = std::move(meta), done = std::move(done)]() mutable {
         if (const base::Status status = checkMeta(meta); !status) {
-            done(makeFailure(status.failure()));
+            done(makeFailure(status.error()));
             return;
         }
         m_delegate.meta = std::move(meta);
@@ -289,7 +289,7 @@ void MemberThread::setMeta(std::string meta, CompletionCallback done) {
 void MemberThread::setState(std::string state, CompletionCallback done) {
     m_loop.post([this, state = std::move(state), done = std::move(done)]() mutable {
         if (const base::Status status = checkState(state); !status) {
-            done(makeFailure(status.failure()));
+            done(makeFailure(status.error()));
             return;
         }
         m_delegate.state = std::move(state);
@@ -300,7 +300,7 @@ void MemberThread::setState(std::string state, CompletionCallback done) {
 void MemberThread::setAckPayload(std::string payload, CompletionCallback done) {
     m_loop.post([this, payload = std::move(payload), done = std::move(done)]() mutable {
         if (const base::Status status = checkAckPayload(payload); !status) {
-            done(makeFailure(status.failure()));
+            done(makeFailure(status.error()));
             return;
         }
         m_delegate.ack = std::move(payload);
@@ -315,7 +315,7 @@ void MemberThread::changeKey(KeyChange change, std::string_view text, Completion
                              "Cannot change keys: Config::keys is empty"));
         } else if (!keys) {
             done(makeFailure(base::ErrorCode::InvalidArgument,
-                             "Cannot change keys: " + keys.error().text()));
+                             "Cannot change keys: " + keys.error().english()));
         } else {
             submitKeys(change, *keys, done);
         }

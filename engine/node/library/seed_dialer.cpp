@@ -78,7 +78,7 @@ void SeedDialer::join(const std::vector<std::string>& seeds, CompletionCallback 
 void SeedDialer::resolve(const std::shared_ptr<Attempt>& attempt, const std::string& text) {
     const auto seed = parseSeed(text, m_bound.port);
     if (!seed) {
-        attempt->fail(base::ErrorCode::InvalidArgument, seed.error().text());
+        attempt->fail(base::ErrorCode::InvalidArgument, seed.error().english());
         return;
     }
     const auto dialAll = [this, attempt, text](std::vector<base::Endpoint> addresses,

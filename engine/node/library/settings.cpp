@@ -57,7 +57,7 @@ base::Status parseSeeds(const Config& config, Settings& settings) {
     for (const std::string& text : config.seeds) {
         const auto seed = parseSeed(text, kDefaultPort);
         if (!seed) {
-            return seed.failure();
+            return seed.error();
         }
         if (!settings.routeHint) {
             settings.routeHint = seed->ip;
@@ -78,13 +78,13 @@ base::Status parseSecurity(const Config& config, Settings& settings) {
     for (const std::string& text : config.keys) {
         auto read = base::parseKeys(text);
         if (!read) {
-            return read.failure();
+            return read.error();
         }
         keys.insert(keys.end(), read->begin(), read->end());
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
-        return ring.failure();
+        return ring.error();
     }
     settings.security.keyring = *std::move(ring);
     return {};
@@ -204,13 +204,13 @@ base::Result<Settings> parseConfig(const Config& config) {
     installVetoes(config, settings.options);
     for (const auto read : {parseAddresses, parseSeeds, parseSecurity, parseIntervals}) {
         if (const base::Status status = read(config, settings); !status) {
-            return status.failure();
+            return status.error();
         }
     }
     for (const base::Status& status :
          {checkMeta(config.meta), checkState(config.state), checkAckPayload(config.ackPayload)}) {
         if (!status) {
-            return status.failure();
+            return status.error();
         }
     }
     return settings;

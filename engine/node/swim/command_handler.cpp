@@ -100,7 +100,7 @@ void CommandHandler::sendUserDatagram(CommandId id, const base::Endpoint& to,
                                       bool crc) {
     const PayloadLimits limits = payloadLimits();
     if (const auto status = limits.check(bytes.size(), /*isReliable=*/false); !status) {
-        m_core.emitFailure(id, status.failure());
+        m_core.emitFailure(id, status.error());
         return;
     }
     if (!m_core.resolveTarget(id, recipient, to)) {
@@ -151,7 +151,7 @@ void CommandHandler::perform(CommandId id, const SendReliable& command) {
     }
     if (const auto status = payloadLimits().check(command.message.size(), /*isReliable=*/true);
         !status) {
-        m_core.emitFailure(id, status.failure());
+        m_core.emitFailure(id, status.error());
         return;
     }
     if (m_core.options.requireNodeNames && command.node.empty()) {
@@ -165,7 +165,7 @@ void CommandHandler::perform(CommandId id, const SendReliable& command) {
 
 void CommandHandler::perform(CommandId id, const Broadcast& command) {
     if (const auto status = payloadLimits().checkBroadcast(command.bytes.size()); !status) {
-        m_core.emitFailure(id, status.failure());
+        m_core.emitFailure(id, status.error());
         return;
     }
     base::Bytes message = encodeUserMessage(command.bytes);
@@ -195,7 +195,7 @@ void CommandHandler::perform(CommandId id, const KeyAdd& command) {
     if (status) {
         m_core.emitSuccess(id, base::phrase("Key added"));
     } else {
-        m_core.emitFailure(id, {status.error(), base::ErrorCode::InvalidArgument},
+        m_core.emitFailure(id, {status.error().text, base::ErrorCode::InvalidArgument},
                            base::phrase("Cannot add the key: {0}", status.error().phrase()));
     }
 }
@@ -209,7 +209,7 @@ void CommandHandler::perform(CommandId id, const KeyUse& command) {
         m_core.emitSuccess(id, base::phrase("Primary key changed"));
     } else {
         m_core.emitFailure(
-            id, {status.error(), base::ErrorCode::InvalidArgument},
+            id, {status.error().text, base::ErrorCode::InvalidArgument},
             base::phrase("Cannot change the primary key: {0}", status.error().phrase()));
     }
 }
@@ -226,7 +226,7 @@ void CommandHandler::perform(CommandId id, const KeyRemove& command) {
     } else if (status) {
         m_core.emitSuccess(id, base::phrase("Key removed"));
     } else {
-        m_core.emitFailure(id, {status.error(), base::ErrorCode::InvalidArgument},
+        m_core.emitFailure(id, {status.error().text, base::ErrorCode::InvalidArgument},
                            base::phrase("Cannot remove the key: {0}", status.error().phrase()));
     }
 }

@@ -111,7 +111,7 @@ bool PacketHandler::checkSourceName(std::string_view sourceName) {
 void PacketHandler::onPing(base::BytesView body) {
     const auto ping = wire::decodePing(body, m_core.buffers.scratch);
     if (!ping) {
-        reportUndecodable(wire::MessageType::Ping, ping.error());
+        reportUndecodable(wire::MessageType::Ping, ping.error().text);
         return;
     }
     if (!ping->node.empty() && !m_core.isSelf(ping->node)) {
@@ -142,7 +142,7 @@ void PacketHandler::onPing(base::BytesView body) {
 void PacketHandler::onIndirectPing(base::BytesView body) {
     const auto request = wire::decodeIndirectPing(body, m_core.buffers.scratch);
     if (!request) {
-        reportUndecodable(wire::MessageType::IndirectPing, request.error());
+        reportUndecodable(wire::MessageType::IndirectPing, request.error().text);
         return;
     }
     const auto ip = base::IpAddress::fromBytes(request->target);
@@ -165,7 +165,7 @@ void PacketHandler::onIndirectPing(base::BytesView body) {
 void PacketHandler::onAck(base::BytesView body) {
     const auto ack = wire::decodeAck(body, m_core.buffers.scratch);
     if (!ack) {
-        reportUndecodable(wire::MessageType::Ack, ack.error());
+        reportUndecodable(wire::MessageType::Ack, ack.error().text);
         return;
     }
     m_prober.handleAck(ack->seqNo, ack->payload.value_or(base::BytesView{}));
@@ -174,7 +174,7 @@ void PacketHandler::onAck(base::BytesView body) {
 void PacketHandler::onNack(base::BytesView body) {
     const auto nack = wire::decodeNack(body, m_core.buffers.scratch);
     if (!nack) {
-        reportUndecodable(wire::MessageType::Nack, nack.error());
+        reportUndecodable(wire::MessageType::Nack, nack.error().text);
         return;
     }
     m_prober.handleNack(nack->seqNo);
@@ -183,7 +183,7 @@ void PacketHandler::onNack(base::BytesView body) {
 void PacketHandler::onSuspect(base::BytesView body) {
     const auto suspect = wire::decodeSuspect(body, m_core.buffers.scratch);
     if (!suspect) {
-        reportUndecodable(wire::MessageType::Suspect, suspect.error());
+        reportUndecodable(wire::MessageType::Suspect, suspect.error().text);
         return;
     }
     m_core.recordName(suspect->from);
@@ -193,7 +193,7 @@ void PacketHandler::onSuspect(base::BytesView body) {
 void PacketHandler::onDead(base::BytesView body) {
     const auto dead = wire::decodeDead(body, m_core.buffers.scratch);
     if (!dead) {
-        reportUndecodable(wire::MessageType::Dead, dead.error());
+        reportUndecodable(wire::MessageType::Dead, dead.error().text);
         return;
     }
     m_core.recordName(dead->from);
@@ -243,7 +243,7 @@ void PacketHandler::onAlive(base::BytesView body) {
     }
     const auto alive = wire::decodeAlive(body, m_core.buffers.scratch);
     if (!alive) {
-        reportUndecodable(wire::MessageType::Alive, alive.error());
+        reportUndecodable(wire::MessageType::Alive, alive.error().text);
         return;
     }
     processAlive(*alive, m_core.table.find(alive->node));

@@ -123,7 +123,7 @@ base::Result<base::Bytes> decryptWithKeyring(const Keyring& ring, base::BytesVie
                                              base::BytesView aad) {
     base::Bytes out;
     if (const auto opened = decryptWithKeyring(ring, block, aad, out); !opened) {
-        return opened.failure();
+        return opened.error();
     }
     return out;
 }

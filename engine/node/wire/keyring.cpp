@@ -38,11 +38,11 @@ base::Result<Keyring> Keyring::create(std::span<const base::Bytes> keys, base::B
         return ring;
     }
     if (const base::Status added = ring.add(primary); !added) {
-        return added.failure();
+        return added.error();
     }
     for (const base::Bytes& key : keys) {
         if (const base::Status added = ring.add(key); !added) {
-            return added.failure();
+            return added.error();
         }
     }
     return ring;
@@ -66,7 +66,7 @@ base::Status Keyring::add(base::BytesView key) {
     }
     auto cipher = Cipher::create(key);
     if (!cipher) {
-        return cipher.failure();
+        return cipher.error();
     }
     m_keys.push_back(base::toBytes(key));
     m_ciphers.push_back(std::move(*cipher));

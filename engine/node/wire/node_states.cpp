@@ -29,7 +29,7 @@ base::Result<NodeStates> NodeStates::decode(std::size_t count, base::BytesView& 
         if (!fastReadNodeState(bytes, node)) {
             const auto decoded = takePushNodeState(bytes, scratch);
             if (!decoded) {
-                return decoded.failure();
+                return decoded.error();
             }
             offset = kNonCanonicalFlag | static_cast<std::uint32_t>(nodes.m_nonCanonical.size());
             node = nodes.m_nonCanonical.emplace_back(*decoded);

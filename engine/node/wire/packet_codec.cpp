@@ -132,7 +132,7 @@ bool PacketDecoder::decrypt(base::BytesView& rest, const Security& security, Pac
     if (!security.verifyIncoming) {
         return true;
     }
-    sink.onPacketFault(PacketFault::Undecryptable, opened.error(), rest);
+    sink.onPacketFault(PacketFault::Undecryptable, opened.error().text, rest);
     return false;
 }
 
@@ -178,7 +178,7 @@ void PacketDecoder::unwrapCompound(base::BytesView message, std::size_t depth, P
     std::vector<base::BytesView>& parts = m_parts[depth];
     const auto truncatedParts = splitCompound(message.subspan(1), parts);
     if (!truncatedParts) {
-        sink.onPacketFault(PacketFault::BadCompound, truncatedParts.error(), message);
+        sink.onPacketFault(PacketFault::BadCompound, truncatedParts.error().text, message);
         return;
     }
     if (parts.size() > kMaxPacketMessages - m_partsTotal) {
@@ -208,7 +208,7 @@ void PacketDecoder::unwrapCompressed(base::BytesView message, std::size_t depth,
     m_scratch.clear();
     const auto compress = decodeCompress(message.subspan(1), m_scratch);
     if (!compress) {
-        sink.onPacketFault(PacketFault::BadCompress, compress.error(), message);
+        sink.onPacketFault(PacketFault::BadCompress, compress.error().text, message);
         return;
     }
     if (compress->algo != 0) {

@@ -139,7 +139,7 @@ StreamDecoder::Progress StreamDecoder::readHeader() {
     if (type() == MessageType::User) {
         const auto header = decodeUserMsgHeader(value, m_scratch);
         if (!header) {
-            return fail(Fault::BadMessage, header.error());
+            return fail(Fault::BadMessage, header.error().text);
         }
         if (isOutOfRange(header->userMsgLen, kMaxUserMessage)) {
             return fail(Fault::TooLarge, phrase("user message exceeds the size limit"));
@@ -151,7 +151,7 @@ StreamDecoder::Progress StreamDecoder::readHeader() {
     }
     const auto header = decodePushPullHeader(value, m_scratch);
     if (!header) {
-        return fail(Fault::BadMessage, header.error());
+        return fail(Fault::BadMessage, header.error().text);
     }
     if (isOutOfRange(header->nodes, kMaxPushPullNodes)) {
         return fail(Fault::TooLarge, phrase("push/pull node count exceeds the limit"));
@@ -168,7 +168,7 @@ StreamDecoder::Progress StreamDecoder::readHeader() {
 template <typename T>
 StreamDecoder::Progress StreamDecoder::finishSimpleMessage(base::Result<T> decoded) {
     if (!decoded) {
-        return fail(Fault::BadMessage, decoded.error());
+        return fail(Fault::BadMessage, decoded.error().text);
     }
     m_message = *decoded;
     return Progress::Done;
@@ -195,7 +195,7 @@ StreamDecoder::Progress StreamDecoder::finishPushPull() {
     base::BytesView rest = body();
     const auto header = takePushPullHeader(rest, m_scratch);
     if (!header) {
-        return fail(Fault::BadMessage, header.error());
+        return fail(Fault::BadMessage, header.error().text);
     }
     PushPull out{*header, {}, {}};
     if (m_nodes == NodeParsing::Deferred) {
@@ -205,7 +205,7 @@ StreamDecoder::Progress StreamDecoder::finishPushPull() {
     const auto count = static_cast<std::size_t>(header->nodes);
     auto nodes = NodeStates::decode(count, rest, m_scratch);
     if (!nodes) {
-        return fail(Fault::BadMessage, nodes.error());
+        return fail(Fault::BadMessage, nodes.error().text);
     }
     if (nodes->size() < count) {
         return fail(Fault::Truncated,

@@ -42,7 +42,7 @@ std::optional<StreamError> inflateBody(base::BytesView body, base::Bytes& out) {
     Scratch scratch;
     const auto compress = decodeCompress(body, scratch);
     if (!compress) {
-        return error(compress.error());
+        return error(compress.error().text);
     }
     if (compress->algo > kSnappy) {
         return error(phrase("unknown compression algorithm"));
@@ -145,7 +145,7 @@ std::optional<StreamError> StreamUnwrapper::decrypt() {
         return makeSizeError();
     }
     if (!opened) {
-        return StreamError{StreamFault::Undecryptable, opened.error()};
+        return StreamError{StreamFault::Undecryptable, opened.error().text};
     }
     m_keyIndex = *opened;
     enterLayer(m_plain, Step::Compression);

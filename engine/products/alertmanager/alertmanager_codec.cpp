@@ -48,7 +48,7 @@ base::Result<std::vector<T>> decodeRecords(base::BytesView data, std::size_t lim
         return records.size() < limit;
     });
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return records;
 }

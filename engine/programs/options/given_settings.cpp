@@ -103,7 +103,7 @@ base::Status GivenSettings::addAgentConfig(const std::string& path) {
     auto description = session::readAgentConfig(
         path, isRemote ? session::AgentHost{} : session::describeThisHost());
     if (!description) {
-        return description.failure();
+        return description.error();
     }
     agent = *std::move(description);
     if (base::Status status = addAgentSeeds(*this, *agent); !status) {
@@ -131,7 +131,7 @@ base::Status GivenSettings::applyTo(session::LiveSettings& settings) const {
     }
     const auto keys = session::readKeySources({}, environmentKeys);
     if (!keys) {
-        return keys.failure();
+        return keys.error();
     }
     if (session::findSetting("keys")->appliesTo(settings.source)) {
         settings.keys.insert(settings.keys.end(), keys->begin(), keys->end());

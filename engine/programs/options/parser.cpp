@@ -267,7 +267,7 @@ std::optional<EarlyExit> parseArguments(CLI::App& app, const CommandHelp& help, 
         validate();
         rejectSharedLogFile(app, log.file);
         if (const base::Status configured = logging::configure(log); !configured) {
-            reject(configured.error());
+            reject(configured.error().text);
         }
         return std::nullopt;
     } catch (const CLI::CallForHelp&) {

@@ -112,7 +112,7 @@ CLI::Option* addSeedOption(CLI::App& app, GivenSettings& given, const std::strin
 
 void rejectIfFailed(const base::Status& status) {
     if (!status) {
-        reject(status.error());
+        reject(status.error().text);
     }
 }
 

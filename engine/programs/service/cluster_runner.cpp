@@ -38,7 +38,7 @@ void ClusterRunner::startSession() {
         [&loop = m_loop, handle = bindWeakly(&ClusterRunner::handleEvents)] { loop.post(handle); },
         {.entrySink = m_feed});
     if (!session) {
-        handleFailure(session.error());
+        handleFailure(session.error().text);
         return;
     }
     m_session = *std::move(session);

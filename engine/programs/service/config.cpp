@@ -189,7 +189,7 @@ void readSettings(TableReader& table, session::LiveSettings& settings) {
             (text.empty() || base::containsPossibleKey(text))) {
             table.reject(setting.key, "the path of a file");
         }
-        rejectAt(node->source(), status.error());
+        rejectAt(node->source(), status.error().text);
     }
 }
 
@@ -201,7 +201,7 @@ void checkSeeds(TableReader& table) {
     for (const toml::node& seed : *node->as_array()) {
         const auto parsed = base::parseSeed(seed.as_string()->get(), session::kDefaultPort);
         if (!parsed) {
-            rejectAt(seed.source(), "Invalid seed: " + parsed.error());
+            rejectAt(seed.source(), "Invalid seed: " + parsed.error().text);
         }
     }
 }
@@ -225,7 +225,7 @@ ClusterConfig readCluster(TableReader table, recording::RecordingSettings histor
         table.reject("interval", "a duration from \"1s\" to \"1m\"");
     }
     if (const auto checked = session::checkSettings(settings); !checked) {
-        rejectAt(table.source(), "Cluster " + cluster.name + ": " + checked.error());
+        rejectAt(table.source(), "Cluster " + cluster.name + ": " + checked.error().text);
     }
     history.file = history.folder + "/" + cluster.name + ".swimscope";
     history.clusterName = cluster.name;
@@ -311,7 +311,7 @@ base::Result<Config> parseConfig(std::string_view text, const std::string& path,
 base::Result<Config> loadConfig(const std::string& path) {
     const auto text = base::readFile(path, kMaxConfigBytes);
     if (!text) {
-        return text.failure();
+        return text.error();
     }
     return parseConfig(*text, path, ConfigDefaults::fromEnvironment());
 }

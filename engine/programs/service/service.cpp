@@ -36,18 +36,18 @@ void Service::reload() {
         m_log(logging::Level::Info, "Configuration reloaded");
     } else {
         m_log(logging::Level::Error,
-              "Cannot reload, keeping the previous configuration: " + applied.error());
+              "Cannot reload, keeping the previous configuration: " + applied.error().text);
     }
 }
 
 base::Status Service::applyConfigFile() {
     const auto config = loadConfig(m_configPath);
     if (!config) {
-        return config.failure();
+        return config.error();
     }
     // `systemctl reload` returns the result of `serve --check`, so the same files must fail here.
     if (const auto checked = checkResources(*config); !checked) {
-        return checked.failure();
+        return checked.error();
     }
     return apply(*config);
 }
@@ -56,7 +56,7 @@ base::Status Service::apply(const Config& config) {
     // The steps that can fail come first, so that a failure changes nothing.
     auto attach = openSocket(config.socket == m_socket ? std::string() : config.socket);
     if (!attach) {
-        return attach.failure();
+        return attach.error();
     }
     if (config.listen != m_listen) {
         if (base::Status listening = m_http.listen(config.listen); !listening) {

@@ -95,7 +95,7 @@ Course::Response Course::dispatch(const json::Value& request) {
         return drawExperiment(request);
     }
     if (const base::Status status = control(request); !status) {
-        return status.failure();
+        return status.error();
     }
     return makeObject();
 }
@@ -231,9 +231,9 @@ base::Result<lab::Lesson> Course::loadLesson(const json::Value& request) const {
         return rejectRequest(request);
     }
     auto lesson = lab::readLesson(m_lessonSources[index]);
-    const base::Status status = lesson ? lab::stageLesson(*lesson) : lesson.failure();
+    const base::Status status = lesson ? lab::stageLesson(*lesson) : lesson.error();
     if (!status) {
-        return base::Error{phrase("Cannot open lesson: {0}", status.error())};
+        return base::Error{phrase("Cannot open lesson: {0}", status.error().text)};
     }
     return lesson;
 }
@@ -241,7 +241,7 @@ base::Result<lab::Lesson> Course::loadLesson(const json::Value& request) const {
 Course::Response Course::hashLesson(const json::Value& request) const {
     const auto lesson = loadLesson(request);
     if (!lesson) {
-        return lesson.failure();
+        return lesson.error();
     }
     lab::Run run(*lesson, lesson->script.cluster.protocol);
     run.advance(base::Instant(lesson->script.duration));
@@ -251,7 +251,7 @@ Course::Response Course::hashLesson(const json::Value& request) const {
 
 base::Status Course::open(base::Result<lab::Lesson> lesson) {
     if (!lesson) {
-        return lesson.failure();
+        return lesson.error();
     }
     m_player.openLesson(*std::move(lesson));
     return {};
@@ -276,7 +276,7 @@ base::Status Course::startExperiment(const json::Value& request) {
     }
     const auto freeLab = lab::makeFreeLab(readSettings(request));
     if (!freeLab) {
-        return freeLab.failure();
+        return freeLab.error();
     }
     m_experiment.emplace(lab::kExperimentKinds[index], freeLab->script.cluster);
     return {};

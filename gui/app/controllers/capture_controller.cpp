@@ -173,7 +173,7 @@ void CaptureController::applySetting(const char* key, const std::string& value) 
     // A capture of a key rotation needs several keys.
     settings.keys.insert(settings.keys.end(), earlierKeys.begin(), earlierKeys.end());
     const auto security =
-        parsed ? session::makeSecurity(settings.keys, settings.label) : parsed.failure();
+        parsed ? session::makeSecurity(settings.keys, settings.label) : parsed.error();
     m_inputError.clear();
     if (!security) {
         m_inputError = translateCapitalized(security.error().phrase());

@@ -246,7 +246,7 @@ void RecordingController::exportReport() {
                   const auto summary = store.readSummary(reported);
                   return summary ? recording::saveReport(
                                        file, recording::renderReport(info, *summary, language))
-                                 : summary.failure();
+                                 : summary.error();
               });
 }
 
@@ -258,7 +258,7 @@ void RecordingController::runExport(
         [write = std::move(write), location = m_bridge.historyBridge().location(),
          file = QFile::encodeName(path).toStdString()](const auto& progress) {
             const auto store = recording::StoreReader::open(location, progress);
-            const base::Status exported = store ? write(**store, file) : store.failure();
+            const base::Status exported = store ? write(**store, file) : store.error();
             return exported ? QString() : translatePhrase(exported.error().phrase());
         },
         [this, success] { m_status.showTemporaryMessage(success); });

@@ -131,7 +131,7 @@ void checkFileOptions(const ConnectionSettings& settings) {
         rejectMissingFile(path, ". To connect to a cluster, use --observe HOST[:PORT]");
     }
     if (const auto security = session::makeSecurity(settings.keys, settings.label); !security) {
-        reject(security.error());
+        reject(security.error().text);
     }
 }
 
@@ -163,7 +163,7 @@ std::optional<ConnectionSettings> readCluster(const CLI::App& app,
     // The connection dialog asks for confirmation of a server tag.
     trial.allowServerTags = true;
     if (const auto checked = session::checkSettings(std::move(trial)); !checked) {
-        reject(checked.error());
+        reject(checked.error().text);
     }
     return settings;
 }

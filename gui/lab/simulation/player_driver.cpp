@@ -19,7 +19,7 @@ PlayerDriver::PlayerDriver(QObject* parent) : QObject(parent) {
 
 void PlayerDriver::report(const base::Status& status) {
     if (!status) {
-        Q_EMIT failed(translatePhrase(status.error()));
+        Q_EMIT failed(translatePhrase(status.error().text));
     }
 }
 

@@ -26,7 +26,7 @@ events::PreparedMessage MessageDraft::prepare() const {
 
 bool MessageDraft::failsWith(base::ErrorCode code) const {
     const base::Status status = prepare().status;
-    return !status && status.failure().code == code;
+    return !status && status.error().code == code;
 }
 
 QString MessageDraft::error() const {

@@ -12,7 +12,7 @@ QString writeFile(const QString& path, const QByteArray& bytes, base::NewFileMod
     const base::Status written =
         base::writeFile(QFile::encodeName(path).toStdString(),
                         {bytes.constData(), static_cast<std::size_t>(bytes.size())}, mode);
-    return written ? QString() : translatePhrase(written.error());
+    return written ? QString() : translatePhrase(written.error().text);
 }
 
 QString createFolder(const QString& path) {

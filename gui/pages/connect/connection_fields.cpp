@@ -30,7 +30,7 @@ ParseResult<std::vector<std::string>> parseSeeds(const QString& text) {
         const auto seed = base::parseSeed(token, kPlaceholderPort);
         if (!seed && result.error.isEmpty()) {
             result.error = QStringLiteral("%1: %2").arg(QString::fromStdString(token),
-                                                        translatePhrase(seed.error()));
+                                                        translatePhrase(seed.error().text));
         }
         result.value.push_back(token);
     }

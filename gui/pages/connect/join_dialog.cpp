@@ -340,7 +340,7 @@ QString JoinDialog::validateName() {
     QString error;
     if (const std::optional<std::string> name = editedName()) {
         if (const base::Status status = session::checkName(*name); !status) {
-            error = translatePhrase(status.error());
+            error = translatePhrase(status.error().text);
         } else if (m_isNameInUse && m_isNameInUse(*name)) {
             error = tr("Another node of the cluster has this name.");
         }

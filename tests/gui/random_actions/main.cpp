@@ -60,7 +60,7 @@ QString reopenFile(const QFileInfo& file) {
     QString error;
     if (text && file.suffix() == QLatin1String("run")) {
         const auto run = lab::readRun(*text);
-        error = run ? QString() : translatePhrase(run.error());
+        error = run ? QString() : translatePhrase(run.error().text);
     } else if (text && text->find("swimscopeProfile") != std::string::npos) {
         profileFromJson(QByteArray::fromStdString(*text), error);
     }

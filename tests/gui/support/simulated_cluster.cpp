@@ -424,7 +424,7 @@ void SimulatedCluster::setSessionAddress(std::optional<base::IpAddress> ip) {
 SimulatedCluster::SessionResult SimulatedCluster::startSession(const ConnectionSettings& settings) {
     auto live = applyConsents(settings);
     if (!live) {
-        return live.failure();
+        return live.error();
     }
     return startSession(*std::move(live), settings.packets);
 }
@@ -452,7 +452,7 @@ SimulatedCluster::SessionResult SimulatedCluster::startSession(
     if (const base::Status status = session.host.start(std::move(settings)); !status) {
         session.host.crash();
         session.writer.reset();
-        return status.failure();
+        return status.error();
     }
     return std::unique_ptr<session::Session>(std::make_unique<Session>(m_network, session));
 }

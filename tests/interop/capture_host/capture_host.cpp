@@ -73,7 +73,7 @@ int main(int argc, char** argv) {
     const auto started =
         session::startLive(settings, [&wakeup] { wakeup.set(); }, {.packets = packets});
     if (!started) {
-        std::cerr << started.error().text() << '\n';
+        std::cerr << started.error().english() << '\n';
         return 1;
     }
     session::Session& session = **started;

@@ -41,7 +41,7 @@ int main(int argc, char** argv) {
     settings.label = arguments.at(2);
     const auto started = DemoCluster::start(settings);
     if (!started) {
-        std::cerr << started.error().text() << '\n';
+        std::cerr << started.error().english() << '\n';
         return 1;
     }
     DemoCluster& demo = **started;
@@ -53,7 +53,7 @@ int main(int argc, char** argv) {
     std::cout << "address " << demo.joinAddress().toString() << std::endl;
     for (std::string line; std::getline(std::cin, line);) {
         const base::Status status = execute(demo, line);
-        std::cout << (status ? std::string("ok") : status.error().text()) << std::endl;
+        std::cout << (status ? std::string("ok") : status.error().english()) << std::endl;
     }
     return 0;
 }

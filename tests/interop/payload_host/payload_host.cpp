@@ -40,7 +40,7 @@ std::string encodeText(const std::string& view, const base::Bytes& sample, std::
         return encode(source);
     }
     const auto source = payload::readPayloadSource(std::move(text), {.sample = sample});
-    return source ? encode(*source) : "error " + source.error();
+    return source ? encode(*source) : "error " + source.error().text;
 }
 
 }  // namespace

@@ -122,7 +122,7 @@ io::Task<std::vector<base::Endpoint>> EndpointCheck::resolveTarget() {
     const auto seed = base::parseSeed(m_result.target, m_context.options.defaultPort);
     if (!seed || seed->port == 0) {
         m_result.resolveError =
-            seed ? base::phrase("port 0 is not valid").english() : seed.error().text();
+            seed ? base::phrase("port 0 is not valid").english() : seed.error().english();
         co_return addresses;
     }
     if (m_result.expectedName.empty()) {

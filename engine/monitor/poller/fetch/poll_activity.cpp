@@ -111,7 +111,7 @@ io::Task<> PollActivity::resolveRequest(PollerCommandId id, base::Seed host) {
     if (addresses) {
         request.addresses.assign(addresses->begin(), addresses->end());
     } else {
-        request.reason = addresses.error();
+        request.reason = addresses.error().text;
     }
     tryNextAddress(id);
     m_advance.request();
@@ -244,7 +244,7 @@ void PollActivity::startRound(base::Instant now) {
 void PollActivity::addSeed(const std::string& text) {
     const auto seed = base::parseSeed(text, context().options.defaultPort);
     if (!seed) {
-        m_poll->round->addUnusable(text, seed.error());
+        m_poll->round->addUnusable(text, seed.error().text);
     } else if (seed->ip) {
         PollTarget target{{*seed->ip, seed->port}, seed->name};
         if (target.name.empty()) {
@@ -284,8 +284,8 @@ io::Task<> PollActivity::resolveSeed(std::string text, base::Seed seed) {
         }
         m_poll->seeds.push_back({text, *addresses});
     } else {
-        m_poll->round->addUnusable(text, addresses.error());
-        m_poll->seeds.push_back({text, {}, addresses.error()});
+        m_poll->round->addUnusable(text, addresses.error().text);
+        m_poll->seeds.push_back({text, {}, addresses.error().text});
     }
     m_advance.request();
 }

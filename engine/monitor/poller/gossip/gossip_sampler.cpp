@@ -44,7 +44,7 @@ template <typename T, typename Read>
 std::optional<GossipReceived> toGossipEvent(const base::Result<T>& decoded,
                                             base::LocalizedText& reason, Read read) {
     if (!decoded) {
-        reason = decoded.error();
+        reason = decoded.error().text;
         return std::nullopt;
     }
     GossipReceived event = read(*decoded);

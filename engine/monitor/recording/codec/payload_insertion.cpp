@@ -42,7 +42,7 @@ base::Result<std::optional<base::Bytes>> insertPayloads(base::BytesView segment,
     while (true) {
         base::Result<std::optional<Entry>> decoded = decoder.decode(segment);
         if (!decoded) {
-            return decoded.failure();
+            return decoded.error();
         }
         std::optional<Entry>& entry = *decoded;
         if (!entry) {

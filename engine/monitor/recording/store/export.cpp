@@ -160,7 +160,7 @@ base::Status writeExport(Database& source, Database target, TimeRange range,
             source.transact([&] { copyRange(source, target, range, payloads, percent); },
                             kMaxReadBytes + 4 * sourceBytes);
         if (!copied) {
-            target.fail(copied.failure());
+            target.fail(copied.error());
         }
     });
 }

@@ -61,7 +61,7 @@ bool canSetAside(const std::string& path) {
 base::Result<std::string> setHistoryAside(const std::string& path) {
     platform::FileLock lock;
     if (const base::Status locked = storage::lockDatabase(lock, path); !locked) {
-        return locked.failure();
+        return locked.error();
     }
     const std::string target = storage::makeSetAsidePath(path);
     std::error_code error;

@@ -77,7 +77,7 @@ struct StoreReader::Impl {
         const base::Status status = database->transact([&] { result = query(*database); });
         database->setCancellationFlag(nullptr);
         if (!status) {
-            return status.failure();
+            return status.error();
         }
         return result;
     }
@@ -102,10 +102,10 @@ base::Result<std::unique_ptr<StoreReader>> StoreReader::open(
         // In a read-only folder, SQLite cannot create the index of a database in WAL mode.
         const bool canOpenImmutable = isFile && storage::isCheckpointed(location);
         if (!canOpenImmutable) {
-            return opened.failure();
+            return opened.error();
         }
         if (!impl->open(location, storage::Database::Access::ReadImmutable)) {
-            return opened.failure();
+            return opened.error();
         }
     }
     return std::unique_ptr<StoreReader>(new StoreReader(std::move(impl)));
@@ -170,7 +170,7 @@ base::Result<base::WallTime> StoreReader::findVerdictTime(const events::JournalE
     constexpr auto kMaxVerdictDelay = std::chrono::seconds(10);
     const auto summary = readSummary({entry.time, entry.time + kMaxVerdictDelay});
     if (!summary) {
-        return summary.failure();
+        return summary.error();
     }
     if (entry.state) {
         return storage::findStateTime(*summary, entry);

@@ -246,7 +246,7 @@ base::Result<std::unique_ptr<StoreWriter>> StoreWriter::open(const std::string& 
     auto impl = std::make_unique<Impl>();
     impl->hasPayloads = hasPayloads;
     if (const base::Status opened = impl->open(location, clusterName); !opened) {
-        return opened.failure();
+        return opened.error();
     }
     return std::unique_ptr<StoreWriter>(new StoreWriter(std::move(impl)));
 }

@@ -645,7 +645,7 @@ base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& 
     AgentConfigReader reader(host);
     for (const std::string& text : files) {
         if (const base::Status status = reader.add(text); !status) {
-            return status.failure();
+            return status.error();
         }
     }
     return reader.read();
@@ -654,14 +654,14 @@ base::Result<AgentDescription> parseAgentConfig(const std::vector<std::string>& 
 base::Result<AgentDescription> readAgentConfig(const std::string& path, const AgentHost& host) {
     const auto files = listAgentFiles(path);
     if (!files) {
-        return files.failure();
+        return files.error();
     }
     AgentConfigReader reader(host);
     std::size_t size = 0;
     for (const std::string& file : *files) {
         const auto text = base::readFile(file, kMaxAgentConfigBytes);
         if (!text) {
-            return text.failure();
+            return text.error();
         }
         size += text->size();
         if (size > kMaxAgentConfigBytes) {

@@ -226,7 +226,7 @@ base::Result<ConfigFile> parseConfigFile(std::string_view text) {
         const std::string masked = maskYamlVariables(plain);
         const auto document = YamlReader(masked).read();
         if (!document) {
-            return document.failure();
+            return document.error();
         }
         flattenConfig(*document, {}, file.entries);
     } else if (const auto document = json::parse(plain, kMaxConfigDepth)) {

@@ -464,11 +464,11 @@ base::Result<std::unique_ptr<DemoCluster>> DemoCluster::start(const LiveSettings
     try {
         auto security = makeSecurity(settings.keys, settings.label);
         if (!security) {
-            return security.failure();
+            return security.error();
         }
         auto network = std::make_unique<DemoNetwork>(settings, *std::move(security));
         if (const base::Status status = network->startHosts(); !status) {
-            return status.failure();
+            return status.error();
         }
         network->thread =
             platform::startThreadWithoutSignals([loop = &network->loop] { loop->run(); });

@@ -74,13 +74,13 @@ base::Status DemoHost::start(base::Endpoint address) {
     m_state = DemoNode::State::Killed;
     auto sockets = net::Sockets::bind(m_loop, address);
     if (!sockets) {
-        return sockets.failure();
+        return sockets.error();
     }
     m_address = (*sockets)->localEndpoint();
     ++m_startCount;
     auto node = makeNode();
     if (!node) {
-        return node.failure();
+        return node.error();
     }
     m_state = DemoNode::State::Running;
     m_process = std::make_unique<Process>(*this, *std::move(node), *std::move(sockets));
@@ -104,7 +104,7 @@ base::Result<std::unique_ptr<app_protocols::AppNode>> DemoHost::makeNode() const
     const LiveSettings& settings = m_config.settings;
     auto security = makeSecurity(settings.keys, settings.label);
     if (!security) {
-        return security.failure();
+        return security.error();
     }
     swim::Options options = makeNodeOptions(settings, name());
     options.advertise = m_address;

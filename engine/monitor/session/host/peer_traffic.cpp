@@ -22,7 +22,7 @@ base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::readPipe(const std::stri
     const base::Status status = traffic->startReader(
         [path, self = traffic.get()] { return capture::readPcap(path, *self); });
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return traffic;
 }
@@ -36,7 +36,7 @@ base::Result<std::shared_ptr<PeerTraffic>> PeerTraffic::startTcpdump(
             return runTcpdump(addresses, *self);
         });
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return traffic;
 }

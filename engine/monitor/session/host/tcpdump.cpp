@@ -84,7 +84,7 @@ public:
         m_exitStatus = m_child.stop(isInDialog ? std::chrono::milliseconds() : kHelperExitGrace);
         readErrors({});
         if (!result && m_errors.empty()) {
-            m_errors = result.error().text();
+            m_errors = result.error().english();
         }
     }
 

@@ -141,7 +141,7 @@ void CommandRunner::run(base::Instant now, swim::CommandId id, SessionCommand co
     m_now = now;
     m_id = id;
     if (const base::Status status = checkAndExecute(std::move(command)); !status) {
-        m_outbox.reply(id, /*ok=*/false, status.error());
+        m_outbox.reply(id, /*ok=*/false, status.error().text);
     }
 }
 
@@ -387,7 +387,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
          .isMember = false},
         events::MessageEncoder{.protocol = *protocol, .now = m_environment.clocksAt(m_now).wall});
     if (!prepared.status) {
-        return prepared.status.failure();
+        return prepared.status.error();
     }
     if (view->tcpOnly) {
         return base::Error{base::phrase(
@@ -399,7 +399,7 @@ base::Result<poller::SendMessage> CommandRunner::prepareNonMemberMessage(const S
         return message;
     }
     if (base::Status status = checkAddressIsCurrent(*member, cluster.matrix); !status) {
-        return status.failure();
+        return status.error();
     }
     if (cluster.isForwarded && view->observer == send.node) {
         // A port forward reaches the node at another address than the one that it advertises.
@@ -434,10 +434,10 @@ void CommandRunner::refuseSend(const SendCommand& send, const base::Error& cause
 base::Status CommandRunner::sendAsNonMember(const SendCommand& send) {
     auto message = prepareNonMemberMessage(send);
     if (!message) {
-        return message.failure();
+        return message.error();
     }
     if (base::Status status = m_monitor.clusterChanges().checkSend(); !status) {
-        refuseSend(send, status.failure());
+        refuseSend(send, status.error());
         return {};
     }
     m_outbox.recipients().recordBytes(m_id, message->payload);
@@ -575,7 +575,7 @@ base::Status CommandRunner::execute(const PingCommand& ping) {
     if (!ping.address.empty()) {
         const auto to = base::parseIpPort(ping.address, {{}, kDefaultPort});
         if (!to) {
-            return to.failure();
+            return to.error();
         }
         request.to = *to;
     } else if (node().table().find(ping.node) == swim::MemberTable::kNone) {
@@ -631,7 +631,7 @@ base::Status CommandRunner::execute(const KeysCommand& keys) {
     base::Status status = keyChanger().changeKeys(m_now, keys, m_modes.supervisor()->hasCluster());
     if (!status) {
         return base::Error{base::phrase("Cannot change the keys: {0}", status.error().phrase()),
-                           status.failure().code};
+                           status.error().code};
     }
     if (keys.action == KeysCommand::Action::Add) {
         reportSuccess(base::phrase("Key added"));

@@ -193,7 +193,7 @@ base::Result<std::unique_ptr<Transport>> LiveDriver::openTransport(
     std::span<const base::Endpoint> listen) {
     auto sockets = net::Sockets::bind(m_loop, listen);
     if (!sockets) {
-        return sockets.failure();
+        return sockets.error();
     }
     return std::unique_ptr<Transport>(std::make_unique<SocketTransport>(
         m_loop, *std::move(sockets), m_resolvConf, m_packets, m_engine,

@@ -397,7 +397,7 @@ base::Status ModeMachine::enterJoinMode(base::Instant now,
     if (!status) {
         m_state = Observing{};
         m_outbox.notify(SessionNotice::Severity::Error,
-                        base::phrase("Cannot join, observing instead: {0}", status.error()));
+                        base::phrase("Cannot join, observing instead: {0}", status.error().text));
         return status;
     }
     m_monitor.setMode(now, AccessMode::Join);
@@ -444,7 +444,7 @@ void ModeMachine::resolveNameConflict(base::Instant now, JoinSupervisor::NameCon
         m_settings.setName(free, /*isDefault=*/true);
     } else if (const base::Status status = pickFreeName(conflict.other); !status) {
         m_outbox.notify(SessionNotice::Severity::Error,
-                        base::phrase("Cannot join, observing instead: {0}", status.error()));
+                        base::phrase("Cannot join, observing instead: {0}", status.error().text));
         destroySupervisor(now);
         enterObserveMode(now, AccessMode::ObserveTcp);
         m_state = Observing{/*waitsForName=*/true};

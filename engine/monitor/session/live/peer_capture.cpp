@@ -65,7 +65,7 @@ base::Status PeerCapture::start() {
     }
     auto traffic = m_environment.startCapture({filter.begin(), filter.end()});
     if (!traffic) {
-        return traffic.failure();
+        return traffic.error();
     }
     m_facts = {.filter = std::move(filter), .droppedCount = m_facts.droppedCount};
     setTraffic(*std::move(traffic));
@@ -91,7 +91,7 @@ base::Status PeerCapture::extend() {
     }
     auto traffic = m_environment.startCapture({filter.begin(), filter.end()});
     if (!traffic) {
-        return traffic.failure();
+        return traffic.error();
     }
     m_successor = {*std::move(traffic), std::move(filter)};
     m_state.error = {};

@@ -28,15 +28,15 @@ base::Result<std::ifstream> exportHistory(const std::string& database, base::Dur
         return std::ifstream();
     }
     const auto reader = recording::StoreReader::open(database);
-    const auto info = reader ? (*reader)->readInfo() : reader.failure();
+    const auto info = reader ? (*reader)->readInfo() : reader.error();
     if (!info || !info->extent) {
-        return info ? base::Result<std::ifstream>(std::ifstream()) : info.failure();
+        return info ? base::Result<std::ifstream>(std::ifstream()) : info.error();
     }
     const base::WallTime until = info->extent->until;
     const TemporaryRecording file;
     const base::Status status = (*reader)->exportRange({until - period, until}, file.path());
     return status ? base::Result<std::ifstream>(std::ifstream(file.path(), std::ios::binary))
-                  : status.failure();
+                  : status.error();
 }
 
 /// One client of an AttachServer.

@@ -76,7 +76,7 @@ base::Result<bool> Channel::Impl::dispatch() {
     if (hasGreeting) {
         auto message = parser.takeMessage();
         if (!message) {
-            return message.failure();
+            return message.error();
         }
         if (*message && !std::holds_alternative<Heartbeat>(**message)) {
             handlers.onMessage(std::move(**message));
@@ -85,7 +85,7 @@ base::Result<bool> Channel::Impl::dispatch() {
     }
     const auto line = parser.takeLine();
     if (!line || !*line) {
-        return line ? base::Result<bool>(false) : line.failure();
+        return line ? base::Result<bool>(false) : line.error();
     }
     // A login script can print text without a final newline.
     const std::string& text = **line;
@@ -98,7 +98,7 @@ base::Result<bool> Channel::Impl::dispatch() {
     }
     const std::string version = text.substr(start + kGreetingPrefix.size());
     if (const base::Status status = checkStreamVersion(version, requiresSameRelease); !status) {
-        return status.failure();
+        return status.error();
     }
     hasGreeting = true;
     sendHeartbeats();

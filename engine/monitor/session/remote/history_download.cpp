@@ -57,9 +57,9 @@ base::Status HistoryDownload::import(const std::string& path) {
             base::phrase("Cannot write to the temporary folder: {0}", m_writeError.message())};
     }
     const auto reader = recording::StoreReader::open(m_file.path());
-    const auto info = reader ? (*reader)->readInfo() : reader.failure();
+    const auto info = reader ? (*reader)->readInfo() : reader.error();
     if (!info) {
-        return info.failure();
+        return info.error();
     }
     return info->extent ? (*reader)->exportRange(*info->extent, path) : base::Status();
 }

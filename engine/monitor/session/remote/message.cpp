@@ -87,7 +87,7 @@ base::Result<std::optional<Message>> StreamParser::takeMessage() {
     m_offset += kLengthBytes + length;
     auto message = decodeFrame(base::asText(bytes.subspan(kLengthBytes, length)));
     if (!message) {
-        return message.failure();
+        return message.error();
     }
     return std::optional(*std::move(message));
 }

@@ -449,7 +449,7 @@ void map(Mapper& mapper, Repeated<pb::Setting>& pb, LiveSettings& value) {
     // The settings are those of a remote session, but the receiver runs the engine itself.
     value.source = ViaSource{};
     if (const base::Status status = applySettings(values, SettingRoute::Remote, value); !status) {
-        mapper.error = status.failure();
+        mapper.error = status.error();
     }
     value.source = DirectSource{};
 }

@@ -259,7 +259,7 @@ void RemoteDriver::adoptHistory() {
         m_follower.report(
             events::SessionNotice{
                 events::SessionNotice::Severity::Warning,
-                base::phrase("Cannot load the service's history: {0}", status->error())},
+                base::phrase("Cannot load the service's history: {0}", status->error().text)},
             readWallClock());
     }
     // The history has the times of the service's clock, which may be ahead.

@@ -125,7 +125,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
     if (!file.empty()) {
         const auto keys = readKeySources({{}, file}, std::nullopt);
         if (!keys) {
-            return keys.failure();
+            return keys.error();
         }
         std::ranges::copy_if(*keys, std::back_inserter(settings.keys), [&](const auto& key) {
             return std::ranges::count(settings.keys, key) == 0;
@@ -151,7 +151,7 @@ base::Status StreamServer::startEngine(StartRequest request) {
                                                       .formerPeers = std::move(formerPeers),
                                                       .pods = std::move(request.pods)});
     if (!config) {
-        return config.failure();
+        return config.error();
     }
     config->isRemote = true;
     config->readKeys = [this, file] { return rereadKeys(file); };
@@ -212,7 +212,7 @@ base::Status StreamServer::relayToService(const AttachRequest& request) {
          },
          [this, request] { m_service->send(request); }});
     if (!service) {
-        return service.failure();
+        return service.error();
     }
     m_service = *std::move(service);
     return {};

@@ -15,7 +15,7 @@ using KeysResult = base::Result<std::vector<base::Bytes>>;
 KeysResult readKeyFile(const std::string& path) {
     const auto text = base::readFile(path, kMaxKeyFile);
     if (!text) {
-        return text.failure();
+        return text.error();
     }
     KeysResult keys = base::parseKeys(*text);
     return keys ? keys
@@ -57,7 +57,7 @@ KeysResult readKeySources(const KeySources& sources,
     std::vector<base::Bytes> all;
     for (const KeysResult& keys : found) {
         if (!keys) {
-            return keys.failure();
+            return keys.error();
         }
         all.insert(all.end(), keys->begin(), keys->end());
     }

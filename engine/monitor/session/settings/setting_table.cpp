@@ -380,7 +380,7 @@ Codec bindKube() {
     codec.parse = [select = codec.parse](const SettingValue& texts, const std::string& name,
                                          LiveSettings& settings) -> base::Status {
         if (const auto target = remote::parseKubeTarget(texts.front()); !target) {
-            return target.failure();
+            return target.error();
         }
         return select(texts, name, settings);
     };
@@ -487,7 +487,7 @@ Codec bindKeys() {
                           LiveSettings& settings) -> base::Status {
         auto keys = readKeySources({texts, std::nullopt}, std::nullopt);
         if (!keys) {
-            return keys.failure();
+            return keys.error();
         }
         settings.keys = *std::move(keys);
         return {};
@@ -508,7 +508,7 @@ Codec bindKeyFile() {
                           LiveSettings& settings) -> base::Status {
         const auto keys = readKeySources({{}, texts.front()}, std::nullopt);
         if (!keys) {
-            return keys.failure();
+            return keys.error();
         }
         settings.keyFile = texts.front();
         settings.keys.insert(settings.keys.end(), keys->begin(), keys->end());

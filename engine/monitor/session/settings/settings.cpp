@@ -75,7 +75,7 @@ base::Status checkSeeds(SessionConfig& config) {
 base::Status checkOptions(const LiveSettings& settings) {
     auto options = makeOptions(settings);
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     // The advertise address is not known until the sockets are bound. Validate the other options
     // with a placeholder address, and clear the allowed networks, which might exclude the
@@ -189,7 +189,7 @@ base::Result<wire::Security> makeSecurity(const std::vector<base::Bytes>& keys,
     }
     auto ring = wire::Keyring::create(keys, keys.empty() ? base::BytesView() : keys.front());
     if (!ring) {
-        return ring.failure();
+        return ring.error();
     }
     wire::Security security;
     security.keyring = *std::move(ring);
@@ -262,7 +262,7 @@ base::Result<swim::Options> makeOptions(const LiveSettings& settings) {
     options.name = settings.name;
     auto allowed = base::AllowList::parse(settings.allow);
     if (!allowed) {
-        return allowed.failure();
+        return allowed.error();
     }
     options.allowed = *std::move(allowed);
     options.versions.pCur = settings.protocolVersion;
@@ -409,41 +409,41 @@ base::Result<SessionConfig> checkSettings(LiveSettings settings, SessionContext 
     if (const std::string via = config.settings.via();
         !via.empty() || std::holds_alternative<ViaSource>(config.settings.source)) {
         if (base::Status status = checkViaCommand(via); !status) {
-            return status.failure();
+            return status.error();
         }
     }
     if (const KubeSource* kube = config.settings.kube()) {
         if (const auto target = remote::parseKubeTarget(kube->target); !target) {
-            return target.failure();
+            return target.error();
         }
     }
     if (config.settings.attach()) {
         return config;
     }
     if (base::Status status = checkName(config.settings.name); !status) {
-        return status.failure();
+        return status.error();
     }
     if (const auto security = makeSecurity(config.settings); !security) {
-        return security.failure();
+        return security.error();
     }
     if (base::Status status = checkMetadata(config.settings); !status) {
-        return status.failure();
+        return status.error();
     }
     if (base::Status status = checkSeeds(config); !status) {
-        return status.failure();
+        return status.error();
     }
     if (base::Status status = checkAddresses(config); !status) {
-        return status.failure();
+        return status.error();
     }
     if (base::Status status = checkOptions(config.settings); !status) {
-        return status.failure();
+        return status.error();
     }
     return config;
 }
 
 base::Status checkValues(const LiveSettings& settings) {
     const auto config = checkSettings(settings);
-    return config ? base::Status() : base::Status(config.failure());
+    return config ? base::Status() : base::Status(config.error());
 }
 
 }  // namespace swimscope::session

@@ -79,7 +79,7 @@ KeyQueryResult answerKeyQuery(std::string_view name, base::BytesView payload,
         return listKeys(*ring);
     }
     const auto request = decodeSerfKeyRequest(payload);
-    return request ? modifyKeyring(name, request->key, *ring) : makeFailure(request.error());
+    return request ? modifyKeyring(name, request->key, *ring) : makeFailure(request.error().text);
 }
 
 }  // namespace swimscope::app_protocols

@@ -177,7 +177,7 @@ base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
 base::Result<swim::Broadcast> SerfProtocol::startQuery(base::Instant now, const UserQuery& query,
                                                        const QueryContext& context) {
     if (const base::Status status = checkQuery(query); !status) {
-        return status.failure();
+        return status.error();
     }
     if (context.expectedNodes.empty()) {
         return base::Error{base::phrase("Cannot send: no live Serf agent matches the query.")};
@@ -195,7 +195,7 @@ base::Result<swim::Broadcast> SerfProtocol::startQuery(base::Instant now, const 
                          bytes.size(), kQueryLimit)};
     }
     if (const base::Status status = m_sentQueries.add(now, message, context); !status) {
-        return status.failure();
+        return status.error();
     }
     // Record the query so that copies gossiped back to the local node are ignored.
     m_queries.recordQuery(message);

@@ -528,7 +528,7 @@ void ExchangeManager::mergeResponse(Exchange& exchange, const State& remote,
     const std::uint64_t join = exchange.joinId();
     m_core.counters.sizeRemote = size.wire;
     if (const auto status = m_state.merge(remote, join != 0, exchange.peer()); !status) {
-        failOutbound(exchange, status.failure().code,
+        failOutbound(exchange, status.error().code,
                      base::phrase("push/pull with {0} rejected: {1}", exchange.peer().toString(),
                                   status.error().phrase()));
         return;

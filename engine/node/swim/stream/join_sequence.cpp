@@ -49,7 +49,7 @@ void JoinSequence::startSeed(const std::string& text, std::optional<Lookup>& loo
     const auto seed = base::parseSeed(text, m_defaultPort);
     m_currentNode = seed ? seed->name : std::string();
     if (!seed) {
-        m_currentError = {seed.error(), base::ErrorCode::InvalidArgument};
+        m_currentError = {seed.error().text, base::ErrorCode::InvalidArgument};
     } else if (m_requireNames && seed->name.empty()) {
         m_currentError = {base::phrase("a node name is required (use NAME/HOST:PORT)"),
                           base::ErrorCode::InvalidArgument};

@@ -155,8 +155,8 @@ int NodeProgram::run(const session::LiveSettings& settings) {
 void NodeProgram::handleLine(const std::string& text) {
     auto line = parseConsoleLine(text);
     if (!line) {
-        recordFailure(line.error());
-        m_loop.printInputError(line.error());
+        recordFailure(line.error().text);
+        m_loop.printInputError(line.error().text);
         return;
     }
     if (m_console && std::holds_alternative<HelpRequest>(*line)) {
@@ -368,7 +368,7 @@ void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& 
             "Invalid --capture: expected a FIFO, because the console reads standard input");
     }
     if (const auto checked = session::checkSettings(options.settings); !checked) {
-        options::reject(checked.error());
+        options::reject(checked.error().text);
     }
 }
 

@@ -60,7 +60,7 @@ void configurePollSession(PollProgramOptions& options) {
     }
     auto checked = session::checkSettings(options.settings);
     if (!checked) {
-        options::reject(checked.error());
+        options::reject(checked.error().text);
     }
     options.settings = std::move(checked->settings);
 }
@@ -100,7 +100,7 @@ int PollCommand::run() {
     auto session =
         session::startLive(m_options.settings, [this] { m_loop.wake(); }, m_packets.makeContext());
     if (!session) {
-        return failBeforeRun(m_options, m_stdio, session.error());
+        return failBeforeRun(m_options, m_stdio, session.error().text);
     }
     m_session = *std::move(session);
     if (m_options.duration) {

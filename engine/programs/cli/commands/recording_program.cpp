@@ -69,11 +69,10 @@ std::string formatRange(TimeRange range) {
 
 base::Result<OpenRecording> openRecording(const std::string& file) {
     auto store = recording::StoreReader::open(file);
-    auto info = store ? (*store)->readInfo() : store.failure();
-    auto outline =
-        info ? (*store)->readOutline(info->extent.value_or(TimeRange{})) : info.failure();
+    auto info = store ? (*store)->readInfo() : store.error();
+    auto outline = info ? (*store)->readOutline(info->extent.value_or(TimeRange{})) : info.error();
     if (!outline) {
-        return outline.failure();
+        return outline.error();
     }
     if (outline->observed.empty()) {
         return makeError("Cannot read " + file + ": the recording is empty");
@@ -227,9 +226,9 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
                            const Stdio& stdio, OutputWriter& output) {
     const auto time = findObservedTime(source, options.at->resolve(source.extent()));
     recording::Replayer replayer(*source.store);
-    const auto step = time ? replayer.seek(*time) : time.failure();
+    const auto step = time ? replayer.seek(*time) : time.error();
     if (!step) {
-        return step.failure();
+        return step.error();
     }
     if (!step->damage.empty()) {
         return base::Error{step->damage};
@@ -255,7 +254,7 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
                                  OutputWriter& output) {
     const auto segments = source.store->listSegments();
     if (!segments) {
-        return segments.failure();
+        return segments.error();
     }
     recording::Replayer replayer(*source.store);
     RecordingPlayback playback(source, options, detectTextStyle(output.descriptor));
@@ -290,7 +289,7 @@ base::Status writeReport(const OpenRecording& source, const ReportOptions& optio
     const auto summary =
         source.store->readSummary({std::max(from, extent.from), std::min(until, extent.until)});
     if (!summary) {
-        return summary.failure();
+        return summary.error();
     }
     const std::string html = recording::renderReport(source.info, *summary);
     if (!options.output.empty()) {
@@ -305,10 +304,10 @@ template <typename Work>
 int runOnRecording(const std::string& file, const Stdio& stdio, Work work) {
     OutputWriter output{stdio.output};
     const auto source = openRecording(file);
-    const base::Status done = source ? work(*source, output) : source.failure();
+    const base::Status done = source ? work(*source, output) : source.error();
     if (!done) {
         const bool isOtherFile = !source &&
-                                 source.failure().code == base::ErrorCode::InvalidContent &&
+                                 source.error().code == base::ErrorCode::InvalidContent &&
                                  !base::hasRecordingSignature(file);
         const char* advice =
             isOtherFile ? ". To create one, run: swimscope-node status ADDRESS --record NEW_FILE"

@@ -103,7 +103,7 @@ int SendProgram::run() {
     if (!session) {
         printError(m_stdio.errors, session.error().phrase().english());
         if (m_options.json) {
-            writeText(m_stdio.output, sendReportJson(/*isOk=*/false, session.error()));
+            writeText(m_stdio.output, sendReportJson(/*isOk=*/false, session.error().text));
         }
         return kExitUnreachable;
     }
@@ -207,7 +207,7 @@ base::Status SendProgram::checkGossipedMessage() const {
 void SendProgram::join() {
     // A join has lasting effects, so a message that the cluster cannot accept must not cause one.
     if (const base::Status status = checkGossipedMessage(); !status) {
-        abandon(status.error(), EXIT_FAILURE);
+        abandon(status.error().text, EXIT_FAILURE);
         return;
     }
     m_joinState.emplace();
@@ -438,7 +438,7 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
             options.useUdp ? session::AccessMode::Observe : session::AccessMode::ObserveTcp;
         const auto checked = session::checkSettings(options.settings);
         if (!checked) {
-            options::reject(checked.error());
+            options::reject(checked.error().text);
         }
         if (checked->settings.seeds.size() > 1) {
             options::reject("Invalid address: expected one HOST[:PORT]");

@@ -47,7 +47,7 @@ public:
             m_loop, configPath,
             [this](logging::Level level, const std::string& text) { writeLog(level, text); });
         if (const base::Status started = m_service->start(config); !started) {
-            printError(m_stdio.errors, started.error());
+            printError(m_stdio.errors, started.error().text);
             return EXIT_FAILURE;
         }
         platform::notifyServiceReady();
@@ -100,7 +100,7 @@ private:
 int reportResourceCheck(const service::Config& config, const Stdio& stdio) {
     const auto inUse = service::checkResources(config);
     if (!inUse) {
-        printError(stdio.errors, inUse.error());
+        printError(stdio.errors, inUse.error().text);
         return EXIT_FAILURE;
     }
     std::string text = "The configuration is valid.\n";
@@ -139,7 +139,7 @@ int runServe(const ServeOptions& options, const Stdio& stdio) {
     base::setRewordings(options::selectRewordings(options::makeServiceVocabulary()));
     const auto config = service::loadConfig(options.configPath);
     if (!config) {
-        printError(stdio.errors, config.error());
+        printError(stdio.errors, config.error().text);
         return options::kExitUsage;
     }
     if (options.checkOnly) {

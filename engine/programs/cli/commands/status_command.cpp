@@ -169,7 +169,7 @@ int runStatus(const PollProgramOptions& options, const Stdio& stdio) {
         const auto store = recording::StoreWriter::open(target->file, target->clusterName,
                                                         target->includePayloads);
         if (!store) {
-            return failBeforeRun(options, stdio, store.error());
+            return failBeforeRun(options, stdio, store.error().text);
         }
     }
     return runPollCommand<StatusCommand>(options, stdio);

@@ -40,11 +40,11 @@ base::Result<lab::Lesson> loadScript(const SimulateOptions& options) {
     }
     const auto text = base::readTextFile(options.script, lab::kMaxFileBytes);
     if (!text) {
-        return text.failure();
+        return text.error();
     }
     auto lesson = lab::readLesson(*text, {options.nodes, options.seed});
     if (!lesson) {
-        return base::Error{base::phrase("{0}, {1}", options.script, lesson.error())};
+        return base::Error{base::phrase("{0}, {1}", options.script, lesson.error().text)};
     }
     return lesson;
 }
@@ -120,11 +120,11 @@ int runScript(const SimulateOptions& options, int output, int errors) {
 base::Result<lab::SavedRun> loadSavedRun(const std::string& path) {
     const auto text = base::readTextFile(path, lab::kMaxFileBytes);
     if (!text) {
-        return text.failure();
+        return text.error();
     }
     auto run = lab::readRun(*text);
     if (!run) {
-        return base::Error{base::phrase("{0}, {1}", path, run.error())};
+        return base::Error{base::phrase("{0}, {1}", path, run.error().text)};
     }
     return run;
 }

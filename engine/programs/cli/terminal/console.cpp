@@ -45,7 +45,7 @@ base::Result<PayloadOptions> takeOptions(ConsoleArguments& arguments,
         if (name != std::end(PayloadOptions::kNames)) {
             const std::string value = arguments.empty() ? std::string() : arguments.takeNext();
             if (const base::Status status = options.set(*name, value); !status) {
-                return status.failure();
+                return status.error();
             }
         } else if (!takeOther()) {
             return makeOptionError(arguments);
@@ -70,7 +70,7 @@ ParseResult finishWithPayload(ConsoleArguments& arguments, const PayloadOptions&
     if (!arguments.empty()) {
         auto encoded = options.encode(arguments.takeRestOfLine());
         if (!encoded) {
-            return encoded.failure();
+            return encoded.error();
         }
         payload = *std::move(encoded);
     }
@@ -132,7 +132,7 @@ ParseResult parseSend(ConsoleArguments& arguments) {
                takeFlag(arguments, "--no-envelope", send.envelope, false);
     });
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     if (arguments.remaining() < 2) {
         return base::Error{
@@ -150,7 +150,7 @@ ParseResult parseBroadcast(ConsoleArguments& arguments) {
                takeFlag(arguments, "--no-envelope", broadcast.envelope, false);
     });
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     if (arguments.empty()) {
         return base::Error{
@@ -164,7 +164,7 @@ ParseResult parseEvent(ConsoleArguments& arguments) {
     const auto options =
         takeOptions(arguments, [&] { return takeFlag(arguments, "--coalesce", event.coalesce); });
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     if (arguments.empty()) {
         return base::Error{base::phrase("Usage: event [--coalesce] [ENCODING] NAME [PAYLOAD]")};
@@ -206,7 +206,7 @@ ParseResult parseQuery(ConsoleArguments& arguments) {
         return false;
     });
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     if (!isValid || arguments.empty()) {
         return base::Error{base::phrase(
@@ -247,7 +247,7 @@ ParseResult parseMeta(ConsoleArguments& arguments) {
     const auto options =
         takeOptions(arguments, [&] { return takeFlag(arguments, "--yes", set.confirmed); });
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     return finishWithPayload(arguments, *options, set, set.meta);
 }
@@ -309,7 +309,7 @@ ParseResult parseKeys(ConsoleArguments& arguments) {
     keys.action = action->second;
     auto read = base::parseKeys(arguments.takeNext());
     if (!read) {
-        return read.failure();
+        return read.error();
     }
     keys.key = std::move(read->front());
     return toConsoleLine(std::move(keys));
@@ -551,7 +551,7 @@ std::vector<std::string> commandOptions(std::string_view command) {
 base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
     auto tokens = tokenize(text);
     if (!tokens) {
-        return tokens.failure();
+        return tokens.error();
     }
     if (tokens->empty()) {
         return base::Error{base::phrase("No command entered. Run \"help\" to list the commands.")};

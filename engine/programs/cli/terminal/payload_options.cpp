@@ -36,7 +36,7 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
 base::Result<base::Bytes> PayloadOptions::encode(const std::string& text) const {
     const auto input = payload::readPayloadSource(text, source);
     if (!input) {
-        return input.failure();
+        return input.error();
     }
     payload::EncodedPayload encoded = payload::encodePayload(*input);
     if (!encoded.error.empty()) {

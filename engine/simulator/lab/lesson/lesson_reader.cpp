@@ -314,7 +314,7 @@ base::Result<Lesson> readRecordedLesson(std::string_view text,
     LessonParser parser(lesson);
     auto script = sim::readScript(text, overrides, std::bind_front(&LessonParser::read, &parser));
     if (!script) {
-        return script.failure();
+        return script.error();
     }
     lesson.source = text;
     lesson.overrides = overrides;

@@ -178,7 +178,7 @@ base::Status Playback::apply(const sim::Fault& fault) {
             base::phrase("Cannot apply the action: the lab has not reached the selected time yet")};
     }
     if (const base::Status status = m_run->apply(fault); !status) {
-        return base::Error{base::phrase("Cannot apply the action: {0}", status.error())};
+        return base::Error{base::phrase("Cannot apply the action: {0}", status.error().text)};
     }
     m_end = m_run->now();
     m_moments.clear();

@@ -126,7 +126,7 @@ private:
         // Pad with empty lines so that error line numbers count from the top of the file.
         auto lesson = readRecordedLesson(std::string(m_line, '\n').append(m_rest), m_overrides);
         if (!lesson) {
-            return lesson.failure();
+            return lesson.error();
         }
         if (countNodes(lesson->script) > kMaxNodes) {
             return makeError(base::phrase("the lab supports at most {0} nodes", kMaxNodes));

@@ -316,7 +316,7 @@ base::Status FaultApplier::operator()(const AddHost& fault) {
     }
     const auto added = m_hosts.addHost(fault.name, nodeName);
     if (!added) {
-        return added.failure();
+        return added.error();
     }
     if (m_truth.degraded || !nodeName.empty()) {
         // Mark the new host as affected by a fault, so that suspicions of it are not reported as

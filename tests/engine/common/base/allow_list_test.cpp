@@ -68,7 +68,7 @@ TEST(AllowList, ErrorQuotesInvalidBlock) {
                                    "10.0.0.0/8x", "10.0.0.0/-1", ""}) {
         const auto list = AllowList::parse(std::vector<std::string>{text});
         ASSERT_FALSE(list) << text;
-        EXPECT_NE(list.error().find("\"" + text + "\""), std::string::npos);
+        EXPECT_NE(list.error().text.find("\"" + text + "\""), std::string::npos);
     }
 }
 

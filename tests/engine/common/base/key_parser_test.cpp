@@ -22,7 +22,7 @@ Keys parsedKeys(const std::string& text) {
 std::string parseError(const std::string& text) {
     const auto keys = parseKeys(text);
     EXPECT_FALSE(keys) << text;
-    return keys ? std::string() : keys.error().text();
+    return keys ? std::string() : keys.error().english();
 }
 
 TEST(KeyParser, AcceptsSeparatorsAndComments) {

@@ -22,7 +22,7 @@ TEST(LocalizedText, KeepsVerbatimText) {
 
 TEST(LocalizedText, PropagatesThroughErrors) {
     const Result<int> failed = Error{phrase("invalid base64")};
-    const Status again = failed.failure();
+    const Status again = failed.error();
     const LocalizedText text = phrase("Cannot add the key: {0}", again.error().phrase());
     EXPECT_EQ(text, "Cannot add the key: invalid base64");
     EXPECT_STREQ(text.phrase().arguments()[0].nested.key(), "invalid base64");

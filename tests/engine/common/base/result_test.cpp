@@ -9,13 +9,25 @@ namespace {
 
 TEST(Result, ForwardedFailureKeepsItsCode) {
     const Result<int> parsed = Error{verbatim("too large"), ErrorCode::TooLarge};
-    const Status forwarded = parsed.failure();
-    EXPECT_EQ(forwarded.failure().code, ErrorCode::TooLarge);
-    EXPECT_EQ(forwarded.error().text(), "too large");
+    const Status forwarded = parsed.error();
+    EXPECT_EQ(forwarded.error().code, ErrorCode::TooLarge);
+    EXPECT_EQ(forwarded.error().english(), "too large");
 
-    static_assert(!std::is_constructible_v<Error, decltype(parsed.error())>);
-    static_assert(!std::is_constructible_v<Error, decltype(forwarded.error())>);
-    static_assert(std::is_constructible_v<Error, decltype(parsed.error()), ErrorCode>);
+    static_assert(!std::is_constructible_v<Error, decltype(parsed.error().text)>);
+    static_assert(std::is_constructible_v<Error, decltype(parsed.error().text), ErrorCode>);
+}
+
+TEST(Result, AnErrorNeverBecomesTheValue) {
+    const Error error{verbatim("failed")};
+    EXPECT_FALSE(Result<std::string>(error));
+    EXPECT_FALSE(Result<LocalizedText>(error));
+    EXPECT_FALSE(Result<bool>(error));
+    EXPECT_TRUE(Result<bool>(false));
+}
+
+TEST(Result, ReadingTheValueOfAFailureAborts) {
+    const Result<int> failed = Error{verbatim("failed")};
+    EXPECT_DEATH(static_cast<void>(*failed), "");
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ TEST(Seed, RejectsCloudAutoJoin) {
     const std::string text = "provider=aws tag_key=role tag_value=server";
     const auto seed = parseSeed(splitAddresses({&text, 1}).front(), 7946);
     ASSERT_FALSE(seed);
-    EXPECT_TRUE(seed.error().text().starts_with("cloud auto-join is not supported"));
+    EXPECT_TRUE(seed.error().english().starts_with("cloud auto-join is not supported"));
 }
 
 TEST(Seed, ParsesAllAddressForms) {
@@ -56,7 +56,7 @@ TEST(Seed, ParsesAllAddressForms) {
 }
 
 TEST(Seed, RejectsNetworkAndMulticastAddresses) {
-    EXPECT_EQ(parseSeed("10.0.0.0/24", 7946).error(),
+    EXPECT_EQ(parseSeed("10.0.0.0/24", 7946).error().text,
               "expected the address of one node, not a CIDR block");
     EXPECT_TRUE(parseSeed("10.0.0.1/10.0.0.1", 7946)) << "an IP address is a valid node name";
     EXPECT_FALSE(parseSeed("255.255.255.255", 7946));
@@ -70,7 +70,7 @@ TEST(Seed, RejectsMalformedSeeds) {
 }
 
 TEST(Seed, RejectsPortWithoutHost) {
-    EXPECT_EQ(parseSeed("8301", 7946).error(),
+    EXPECT_EQ(parseSeed("8301", 7946).error().text,
               "a port must follow its host after a colon, as in HOST:8301");
     EXPECT_TRUE(parseSeed("8301a", 7946));
     EXPECT_TRUE(parseSeed("123456789012", 7946)) << "a container ID may consist of digits";
@@ -93,7 +93,7 @@ TEST(Seed, LinkLocalAddressKeepsInterface) {
     }
     const auto nowhere = parseSeed("fe80::1%nosuch", 7946);
     ASSERT_FALSE(nowhere);
-    EXPECT_EQ(nowhere.error(), "network interface \"nosuch\" does not exist on this host");
+    EXPECT_EQ(nowhere.error().text, "network interface \"nosuch\" does not exist on this host");
 }
 
 TEST(Addresses, AcceptsFullWidthPunctuation) {

@@ -20,7 +20,7 @@ struct TempFile {
 
 std::string readError(const std::string& path) {
     const auto text = readTextFile(path, 100'000);
-    return text ? "" : text.error().text();
+    return text ? "" : text.error().english();
 }
 
 TEST(TextFile, ReadsWholeFile) {

@@ -105,10 +105,10 @@ TEST_F(LogTest, RotatesFullFile) {
 
 TEST_F(LogTest, RejectsUnusablePath) {
     const std::string missing = m_directory / "missing" / "x.log";
-    EXPECT_EQ(configure({0, missing}).error().text(),
+    EXPECT_EQ(configure({0, missing}).error().english(),
               "Cannot open log file " + missing + ": No such file or directory");
     ASSERT_EQ(::mkfifo(m_file.c_str(), 0600), 0);
-    EXPECT_EQ(configure({0, m_file}).error().text(),
+    EXPECT_EQ(configure({0, m_file}).error().english(),
               "Cannot open log file " + m_file + ": not a regular file");
 }
 
@@ -121,7 +121,8 @@ TEST_F(LogTest, RejectsEveryLinkAndLeavesItsTargetUnchanged) {
         fs::create_symlink(target, link);
         const base::Status status = configure({0, link});
         ASSERT_FALSE(status);
-        EXPECT_EQ(status.error().text(), "Cannot open log file " + link + ": not a regular file");
+        EXPECT_EQ(status.error().english(),
+                  "Cannot open log file " + link + ": not a regular file");
         EXPECT_EQ(fs::read_symlink(link), target);
     }
     EXPECT_EQ(readFile(), "earlier\n");

@@ -214,7 +214,7 @@ TEST_F(DriverTest, ReportsAddressInUse) {
     EXPECT_NE(a.address.port, 0);
     const auto second = Sockets::bind(loop, a.address);
     ASSERT_FALSE(second);
-    EXPECT_EQ(second.error(),
+    EXPECT_EQ(second.error().text,
               "Cannot listen on " + a.address.toString() + ": address already in use");
 }
 
@@ -249,7 +249,7 @@ TEST_F(DriverTest, ServesMultipleAddresses) {
 TEST_F(DriverTest, ReportsNonLocalAddress) {
     const auto foreign = Sockets::bind(loop, {base::IpAddress::v4(192, 0, 2, 1), 0});
     ASSERT_FALSE(foreign);
-    EXPECT_EQ(foreign.error(), "Cannot listen on 192.0.2.1: not an address of this host");
+    EXPECT_EQ(foreign.error().text, "Cannot listen on 192.0.2.1: not an address of this host");
     EXPECT_FALSE(Sockets::bind(loop, {base::IpAddress(), 0}));
 }
 

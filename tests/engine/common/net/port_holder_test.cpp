@@ -19,7 +19,7 @@ TEST(PortHolder, ReservesPortUntilDestroyed) {
     std::optional<PortHolder> holder(std::in_place, loop, at);
     const auto taken = Sockets::bind(loop, at);
     ASSERT_FALSE(taken);
-    EXPECT_EQ(taken.error(), "Cannot listen on " + at.toString() + ": address already in use");
+    EXPECT_EQ(taken.error().text, "Cannot listen on " + at.toString() + ": address already in use");
     holder.reset();
     EXPECT_TRUE(Sockets::bind(loop, at));
 }

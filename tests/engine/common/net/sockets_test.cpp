@@ -40,8 +40,8 @@ TEST_F(SocketsTest, FailsIfAnyAddressFails) {
                                         (*first)->localEndpoint()};
     const auto second = Sockets::bind(loop, addresses);
     ASSERT_FALSE(second);
-    EXPECT_EQ(second.error(), "Cannot listen on " + (*first)->localEndpoint().toString() +
-                                  ": address already in use");
+    EXPECT_EQ(second.error().text, "Cannot listen on " + (*first)->localEndpoint().toString() +
+                                       ": address already in use");
     EXPECT_FALSE(Sockets::bind(loop, std::span<const base::Endpoint>{}));
 }
 

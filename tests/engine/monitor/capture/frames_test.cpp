@@ -33,7 +33,7 @@ struct Reader : PayloadSink {
     explicit Reader(const std::string& path) {
         log.setNodes({podFlow().to});
         const base::Status result = readPcap(path, *this);
-        error = result ? "" : result.error().text();
+        error = result ? "" : result.error().english();
     }
     void handlePayload(const TransportPayload& payload) final {
         payloads.push_back(payload.to.toString() + " " + std::string(base::asText(payload.bytes)));

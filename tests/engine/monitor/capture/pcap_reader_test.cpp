@@ -46,7 +46,7 @@ struct Collector : PayloadSink {
     }
     void read(const std::string& path) {
         const base::Status result = readPcap(path, *this);
-        error = result ? "" : result.error().text();
+        error = result ? "" : result.error().english();
     }
 
     std::function<bool(const ReadProgress&)> onProgress = [](const ReadProgress&) { return true; };

@@ -526,7 +526,7 @@ TEST(SegmentCodec, ReportsANewerVersion) {
     base::BytesView bytes = header;
     const auto result = SegmentDecoder().decode(bytes);
     ASSERT_FALSE(result);
-    EXPECT_TRUE(containsText(base::asBytes(result.error().text()), "newer version"));
+    EXPECT_TRUE(containsText(base::asBytes(result.error().english()), "newer version"));
 }
 
 std::vector<base::Bytes> makeSampleSegments() {

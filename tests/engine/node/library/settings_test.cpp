@@ -69,7 +69,7 @@ TEST(ParseConfig, RejectsAHostNameAsAdvertiseAddress) {
     config.advertise = "db-0.internal:7946";
     const auto settings = parseConfig(config);
     ASSERT_FALSE(settings);
-    EXPECT_EQ(settings.error().text(),
+    EXPECT_EQ(settings.error().english(),
               "Invalid advertise address: \"db-0.internal\" is not an IP address");
 }
 

@@ -68,7 +68,7 @@ TEST(Options, ErrorNamesInvalidSetting) {
         Options options = valid();
         change(options);
         const auto status = options.validate();
-        return status ? std::string("accepted") : std::string(status.error());
+        return status ? std::string("accepted") : std::string(status.error().text);
     };
     EXPECT_NE(validationError([](Options& o) { o.name.clear(); }).find("name"), std::string::npos);
     EXPECT_NE(validationError([](Options& o) { o.advertise.port = 0; }).find("port"),
@@ -103,7 +103,8 @@ TEST(Options, CountsAreValidOnlyWithinTheirRanges) {
             options.*field = value;
             const auto status = options.validate();
             const bool isInRange = value >= lowest && value <= highest;
-            EXPECT_EQ(status ? "" : std::string(status.error()), isInRange ? "" : error) << value;
+            EXPECT_EQ(status ? "" : std::string(status.error().text), isInRange ? "" : error)
+                << value;
         }
     };
     expectRange(&Options::retransmitMult, 1, 100, "the retransmit multiplier must be 1 to 100");

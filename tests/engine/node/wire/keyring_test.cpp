@@ -52,7 +52,7 @@ private:
         }
         auto made = Keyring::create(keys, primary);
         if (!made) {
-            return made.failure();
+            return made.error();
         }
         ring = std::move(*made);
         return {};
@@ -101,7 +101,7 @@ TEST(Keyring, ErrorDoesNotRevealKey) {
     Keyring ring;
     const base::Status status = ring.add(base::asBytes("secretsecretsecre"));
     ASSERT_FALSE(status);
-    EXPECT_EQ(status.error().find("secret"), std::string::npos);
+    EXPECT_EQ(status.error().text.find("secret"), std::string::npos);
 }
 
 TEST(Keyring, CreateFailsIfAnyKeyHasAnInvalidLength) {

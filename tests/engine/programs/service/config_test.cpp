@@ -41,7 +41,7 @@ base::Result<Config> parse(const std::string& text) {
 
 std::string errorOf(const std::string& text) {
     const auto config = parse(text);
-    return config ? "no error" : config.error().text();
+    return config ? "no error" : config.error().english();
 }
 
 TEST(Config, DefaultsToLoopbackAndARecordedObserveSession) {

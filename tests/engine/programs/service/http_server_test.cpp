@@ -68,7 +68,8 @@ TEST_F(HttpServerTest, KeepsItsAddressAfterEachFailedMove) {
         SCOPED_TRACE(unusable.toString());
         const base::Status status = m_server.listen(unusable);
         ASSERT_FALSE(status);
-        EXPECT_TRUE(status.error().text().starts_with("Cannot listen on " + unusable.toString()));
+        EXPECT_TRUE(
+            status.error().english().starts_with("Cannot listen on " + unusable.toString()));
         EXPECT_EQ(m_server.address(), previous);
         EXPECT_EQ(fetch(previous), "path /metrics");
     }

@@ -501,7 +501,7 @@ TEST(Lessons, RefuseToOpenIfTheRunContradictsThem) {
 }
 
 TEST(Lessons, ErrorsNameTheMisplacedStatement) {
-    const auto read = [](std::string_view text) { return readLesson(text).error().text(); };
+    const auto read = [](std::string_view text) { return readLesson(text).error().english(); };
     EXPECT_EQ(read("choice x"), "line 1: this statement must follow a caption or a question");
     EXPECT_EQ(read("done converged"), "line 1: this statement must follow a \"task\" statement");
     EXPECT_EQ(read("caption at 5s Hello"),

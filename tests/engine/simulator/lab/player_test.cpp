@@ -132,9 +132,9 @@ TEST(FreeLab, AcceptsExactlyTheListedRanges) {
             }
         }
     }
-    EXPECT_EQ(makeFreeLab({.values = {{"nodes", 1}}}).error().text(),
+    EXPECT_EQ(makeFreeLab({.values = {{"nodes", 1}}}).error().english(),
               "Invalid value for Nodes: expected 2 to 100");
-    EXPECT_EQ(makeFreeLab({.values = {{"size", 3}}}).error().text(), "Unknown parameter: size");
+    EXPECT_EQ(makeFreeLab({.values = {{"size", 3}}}).error().english(), "Unknown parameter: size");
 }
 
 TEST(LessonLocale, FallsBackToARelatedLanguageAndThenToEnglish) {

@@ -131,7 +131,7 @@ TEST(LabRun, ReplaysTheRunsOfEarlierReleases) {
 }
 
 TEST(LabRun, SavedRunErrorsIncludeLineNumber) {
-    const auto read = [](const std::string& text) { return readRun(text).error().text(); };
+    const auto read = [](const std::string& text) { return readRun(text).error().english(); };
     const std::string first = "swimscope run 2\n";
     const std::string header = first + "end 0s\nhash 0000000000000000\nscript\n";
     EXPECT_TRUE(read("nodes 5\n").starts_with("line 1: not a saved run"));
@@ -160,8 +160,10 @@ TEST(LabRun, ALessonAndItsRunHaveTheSameMeaningWithAnyLineEnds) {
             mustReadLesson(withLineEnds("# Notes\ntitle A b\nnodes 3\nrun 0s\n", end));
         EXPECT_EQ(lesson.script.cluster.nodes, 3u);
         EXPECT_EQ(lesson.title.at(""), "A b");
-        EXPECT_TRUE(
-            readLesson(withLineEnds("#\n\nnodes x", end)).error().text().starts_with("line 3: "));
+        EXPECT_TRUE(readLesson(withLineEnds("#\n\nnodes x", end))
+                        .error()
+                        .english()
+                        .starts_with("line 3: "));
         const std::string text = writeRun(lab::Run(lesson, Protocol::Swim));
         for (const std::string& file : {text, withLineEnds(text, end)}) {
             const auto saved = readRun(file);
@@ -175,7 +177,7 @@ TEST(LabRun, RefusesAScriptWithoutAStatement) {
     for (const char* text : {"", "\xef\xbb\xbf", " \r\n\t\n", "# nodes 5\n"}) {
         const auto lesson = readLesson(text);
         ASSERT_FALSE(lesson) << text;
-        EXPECT_TRUE(lesson.error().text().starts_with("line 1: the script is empty"));
+        EXPECT_TRUE(lesson.error().english().starts_with("line 1: the script is empty"));
     }
 }
 

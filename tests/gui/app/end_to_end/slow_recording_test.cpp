@@ -70,7 +70,7 @@ private Q_SLOTS:
                 hasStarted = true;
                 auto step =
                     swimscope::recording::Replayer(store).seek(swimscope::base::WallTime::max());
-                error = step ? "" : step.error().text();
+                error = step ? "" : step.error().english();
                 return step;
             },
             this, [](const auto&) {});

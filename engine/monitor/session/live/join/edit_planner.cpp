@@ -127,7 +127,7 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
     base::Status status =
         std::visit([&](const auto& command) { return applyEdit(command, *trial, edited); }, edit);
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     if (auto reason = checkEditedTags(edited, facts.view)) {
         return base::Error{*std::move(reason)};
@@ -143,7 +143,7 @@ base::Result<LiveSettings> planMetadataEdit(const SessionConfig& config, const J
         }
     }
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return edited;
 }
@@ -152,7 +152,7 @@ base::Result<std::vector<base::Bytes>> planKeyEdit(const LiveSettings& settings,
                                                    const KeysCommand& command, bool hasCluster) {
     auto security = makeSecurity(settings);
     if (!security) {
-        return security.failure();
+        return security.error();
     }
     base::Status status =
         swim::checkKeyChange(*security, command.action == KeysCommand::Action::Add, hasCluster);
@@ -160,7 +160,7 @@ base::Result<std::vector<base::Bytes>> planKeyEdit(const LiveSettings& settings,
         status = changeKeyring(command, security->keyring);
     }
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return security->keyring.keys();
 }

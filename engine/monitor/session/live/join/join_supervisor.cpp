@@ -448,14 +448,14 @@ base::Result<std::vector<poller::MemberViewRef>> JoinSupervisor::selectNewCluste
 io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& command) {
     const auto polled = co_await m_checks.pollSeeds(command.seeds);
     if (!polled) {
-        co_return makeResult(false, polled.error());
+        co_return makeResult(false, polled.error().text);
     }
     const JoinFacts facts = selectAddress(command.seeds, *polled);
     const bool wasAlone = !hasPeers();
     const auto members = std::make_shared<KnownNodes>(*m_sessionMembers);
     const auto selected = selectNewClusters(command, *polled, members);
     if (!selected) {
-        co_return makeResult(false, selected.error());
+        co_return makeResult(false, selected.error().text);
     }
     const std::vector<poller::MemberViewRef>& clusters = *selected;
 
@@ -561,7 +561,7 @@ std::shared_ptr<ClusterFilter> JoinSupervisor::makeFilter(const NodeSetup& setup
 base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
     auto transport = m_address.bind(setup);
     if (!transport) {
-        return transport.failure();
+        return transport.error();
     }
     LocalNode::Listener& listener = *this;
     auto node = std::make_unique<LocalNode>(m_settings, m_environment, m_monitor, m_outbox,
@@ -569,7 +569,7 @@ base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetu
     const base::Status status =
         node->create(*std::move(transport), m_address.advertised(), m_previousNode.incarnation);
     if (!status) {
-        return status.failure();
+        return status.error();
     }
     return node;
 }
@@ -649,7 +649,7 @@ base::Status JoinSupervisor::prepare() {
     // This node never starts, so it neither sends nor receives.
     const auto node = makeNode(setup);
     if (!node) {
-        return node.failure();
+        return node.error();
     }
     m_notifier.setPreparedIdentity((*node)->describe());
     return {};
@@ -726,7 +726,7 @@ void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const M
     m_monitor.analyzer().evaluateIfChanged(now);
     auto edited = planMetadataEdit(m_config, currentFacts(), edit);
     if (!edited) {
-        m_outbox.fail(id, edited.failure());
+        m_outbox.fail(id, edited.error());
         return;
     }
     m_settings.setPayloadsAndConsent(*std::move(edited));

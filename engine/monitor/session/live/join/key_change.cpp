@@ -10,7 +10,7 @@ base::Status KeyChanger::changeKeys(base::Instant now, const KeysCommand& comman
                                     bool hasCluster) const {
     auto keys = planKeyEdit(settings.get(), command, hasCluster);
     if (!keys) {
-        return keys.failure();
+        return keys.error();
     }
     settings.setKeys(*std::move(keys));
     switch (command.action) {

@@ -86,10 +86,10 @@ base::Status LocalNode::create(std::unique_ptr<Transport> transport,
     auto options = makeOptions(settings);
     auto security = makeSecurity(settings);
     if (!options) {
-        return options.failure();
+        return options.error();
     }
     if (!security) {
-        return security.failure();
+        return security.error();
     }
     if (m_setup.role != app_protocols::ClusterRole::None) {
         options->versions.dMax = std::to_underlying(m_setup.role);
@@ -268,7 +268,7 @@ base::Status LocalNode::sendQuery(base::Instant now, swim::CommandId id,
     auto broadcast =
         protocol().startQuery(now, query, {id, node().options().advertise, recipients});
     if (!broadcast) {
-        return broadcast.failure();
+        return broadcast.error();
     }
     m_outbox.recipients().trackGossip({.id = id,
                                        .delivery = events::Delivery::Query,

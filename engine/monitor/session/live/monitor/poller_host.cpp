@@ -13,11 +13,11 @@ namespace swimscope::session {
 base::Status PollerHost::bind() {
     auto transport = openTransport();
     if (!transport) {
-        return transport.failure();
+        return transport.error();
     }
     auto security = makeSecurity(m_config.settings);
     if (!security) {
-        return security.failure();
+        return security.error();
     }
     m_security = readSecuritySettings();
     m_transport = *std::move(transport);

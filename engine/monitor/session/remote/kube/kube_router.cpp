@@ -83,9 +83,9 @@ void KubeRouter::stop() {
 
 void KubeRouter::readTarget() {
     const auto handleObject = [this](const Kubectl::Output& json) {
-        const auto query = json ? readPodQuery(m_target, *json) : json.failure();
+        const auto query = json ? readPodQuery(m_target, *json) : json.error();
         if (!query) {
-            endSearch(query.failure());
+            endSearch(query.error());
             return;
         }
         m_query = *query;
@@ -100,7 +100,7 @@ void KubeRouter::listPods() {
     const auto handleList = [this](const Kubectl::Output& json) {
         m_timer.after(kPodRefreshInterval, [this] { listPods(); });
         handlePods(json ? readPods(*m_query, *json, std::chrono::system_clock::now())
-                        : json.failure());
+                        : json.error());
     };
     m_kubectl->run({"get", "pods", m_query->selector, "--output=json"}, handleList);
 }
@@ -270,7 +270,7 @@ void KubeRouter::addDebugContainer() {
             if (output) {
                 listPods();
             } else {
-                endSearch(output.failure());
+                endSearch(output.error());
             }
         },
         json::write(custom));

@@ -36,7 +36,7 @@ void Kubectl::run(const std::vector<std::string>& arguments,
     const base::Status started =
         startShell(m_process.emplace(), "exec " + formatCommand(arguments), m_environment);
     if (!started) {
-        m_timer.after({}, [this, started] { finish(started.failure()); });
+        m_timer.after({}, [this, started] { finish(started.error()); });
         return;
     }
     platform::writeAll(m_process->input->get(), input);

@@ -34,7 +34,7 @@ inline TimeRange between(Offset from, Offset until) {
 template <typename T>
 T valueOf(base::Result<T> result) {
     if (!result) {
-        throw std::runtime_error(result.error().text());
+        throw std::runtime_error(result.error().english());
     }
     return *std::move(result);
 }
@@ -42,7 +42,7 @@ T valueOf(base::Result<T> result) {
 /// Returns the reason in "Cannot X: reason", or an empty string after a success.
 template <typename Result>
 std::string reasonOf(const Result& result) {
-    return result ? "" : result.error().text().substr(result.error().text().rfind(": ") + 2);
+    return result ? "" : result.error().english().substr(result.error().english().rfind(": ") + 2);
 }
 
 inline diagnosis::MemberStatus makeMember(const std::string& name, Verdict verdict = Verdict::Alive,

@@ -25,7 +25,7 @@ protected:
     void start(LiveSettings settings = memberSettings("me")) {
         settings.bind.clear();
         auto started = DemoCluster::start(settings);
-        ASSERT_TRUE(started) << started.error().text();
+        ASSERT_TRUE(started) << started.error().english();
         demo = *std::move(started);
         packets->setBackground(true);
         packets->setEnabled(true);
@@ -170,7 +170,7 @@ TEST_F(DemoClusterTest, RejectsAnInvalidKey) {
     settings.keys = {base::Bytes(3, 7)};
     const auto started = DemoCluster::start(settings);
     ASSERT_FALSE(started);
-    EXPECT_EQ(started.error(), "Invalid gossip key: expected 16, 24 or 32 bytes, got 3");
+    EXPECT_EQ(started.error().text, "Invalid gossip key: expected 16, 24 or 32 bytes, got 3");
 }
 
 TEST_F(DemoClusterTest, KilledNodeIsDownUntilItRestartsAtTheSameAddress) {
@@ -240,7 +240,7 @@ TEST_F(DemoClusterTest, StateKeepsTheHighestCountOfEachDemoNode) {
 
 TEST_F(DemoClusterTest, RejectsChangesThatDoNotApply) {
     ASSERT_NO_FATAL_FAILURE(start());
-    EXPECT_EQ(demo->kill("me").error(), "The demo cluster has no node named me");
+    EXPECT_EQ(demo->kill("me").error().text, "The demo cluster has no node named me");
     EXPECT_FALSE(demo->restart("db-1"));
     EXPECT_TRUE(demo->degrade("db-1", DemoNode::State::Frozen));
     EXPECT_FALSE(demo->degrade("db-1", DemoNode::State::Frozen));

@@ -22,7 +22,7 @@ protected:
         settings.bind.clear();
         settings.timing.reset();
         auto started = DemoCluster::start(settings);
-        ASSERT_TRUE(started) << started.error().text();
+        ASSERT_TRUE(started) << started.error().english();
         demo = *std::move(started);
         session.emplace(demo->sessionSettings(settings),
                         SessionContext{.peerTraffic = demo->traffic(), .clock = demo->clock()});

@@ -35,7 +35,7 @@ public:
         if (started) {
             m_session = *std::move(started);
         } else {
-            error = started.error();
+            error = started.error().text;
         }
     }
 

@@ -17,7 +17,7 @@ TEST(HistoryDownload, ReportsAWriteThatFailedPartway) {
     EXPECT_TRUE(download.append(chunk));
     const base::Status imported = download.import(folder.write("copy", "earlier"));
     ASSERT_FALSE(imported);
-    EXPECT_EQ(imported.error().text(), "Cannot write to the temporary folder: File too large");
+    EXPECT_EQ(imported.error().english(), "Cannot write to the temporary folder: File too large");
     EXPECT_EQ(folder.read("copy"), "earlier");
 }
 

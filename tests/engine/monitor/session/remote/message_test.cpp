@@ -184,10 +184,10 @@ TEST(StreamVersion, OnlyServiceMayHaveAnotherRelease) {
     const std::string otherRelease = "99" + own;
     EXPECT_TRUE(checkStreamVersion(own, /*requiresSameRelease=*/true));
     EXPECT_TRUE(checkStreamVersion(otherRelease, /*requiresSameRelease=*/false));
-    EXPECT_THAT(checkStreamVersion(otherRelease, /*requiresSameRelease=*/true).error().text(),
+    EXPECT_THAT(checkStreamVersion(otherRelease, /*requiresSameRelease=*/true).error().english(),
                 testing::HasSubstr("runs swimscope-node " + otherRelease));
     for (const std::string& version : {own + "0", std::string("0.2.0-5f3a9c01")}) {
-        EXPECT_THAT(checkStreamVersion(version, /*requiresSameRelease=*/false).error().text(),
+        EXPECT_THAT(checkStreamVersion(version, /*requiresSameRelease=*/false).error().english(),
                     testing::HasSubstr("protocol differs"));
     }
 }

@@ -27,7 +27,7 @@ struct KeyFile {
 std::string keyError(const KeySources& sources,
                      const std::optional<std::string>& environment = {}) {
     const auto keys = readKeySources(sources, environment);
-    return keys ? std::string() : keys.error().text();
+    return keys ? std::string() : keys.error().english();
 }
 
 TEST(KeySources, ReadsCommandLineThenFileThenEnvironment) {

@@ -7,7 +7,7 @@ namespace {
 
 std::string validationError(const LiveSettings& settings) {
     const auto checked = checkSettings(settings);
-    return checked ? std::string() : checked.error().text();
+    return checked ? std::string() : checked.error().english();
 }
 
 LiveSettings joinSettings() {

@@ -8,13 +8,13 @@ namespace {
 template <typename T>
 T parsePollerAs(std::string_view line) {
     const auto parsed = parseConsoleLine(line);
-    EXPECT_TRUE(parsed) << (parsed ? std::string() : parsed.error().text());
+    EXPECT_TRUE(parsed) << (parsed ? std::string() : parsed.error().english());
     return std::get<T>(std::get<poller::PollerCommand>(std::get<session::SessionCommand>(*parsed)));
 }
 
 std::string parseError(std::string_view line) {
     const auto parsed = parseConsoleLine(line);
-    return parsed ? std::string() : parsed.error().text();
+    return parsed ? std::string() : parsed.error().english();
 }
 
 TEST(ConsolePoller, ParsesPollerCommands) {

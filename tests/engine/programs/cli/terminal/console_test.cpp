@@ -205,22 +205,22 @@ TEST(Console, RejectsInvalidLineWithUsage) {
                             "health x", "send --format hex n zz", "acknowledge"}) {
         const auto result = parseConsoleLine(bad);
         ASSERT_FALSE(result) << bad;
-        EXPECT_FALSE(result.error().empty());
+        EXPECT_FALSE(result.error().text.empty());
     }
-    EXPECT_EQ(parseConsoleLine("ping").error(), "Usage: ping NODE [IP[:PORT]]");
+    EXPECT_EQ(parseConsoleLine("ping").error().text, "Usage: ping NODE [IP[:PORT]]");
 }
 
 TEST(Console, RejectsRemovedCommands) {
     for (const std::string name : {"contact", "peek", "sweep", "tap", "links", "find"}) {
         const auto parsed = parseConsoleLine(name);
         ASSERT_FALSE(parsed) << name;
-        EXPECT_EQ(parsed.error().text(),
+        EXPECT_EQ(parsed.error().english(),
                   "Unknown command \"" + name + "\". Run \"help\" to list the commands.");
     }
 }
 
 TEST(Console, SuggestsAlternativesToStatus) {
-    EXPECT_NE(parseConsoleLine("status").error().text().find("members"), std::string::npos);
+    EXPECT_NE(parseConsoleLine("status").error().english().find("members"), std::string::npos);
 }
 
 TEST(Console, ParsesModeCommand) {

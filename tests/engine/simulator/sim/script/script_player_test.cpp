@@ -8,7 +8,7 @@ namespace {
 /// Runs a script to its end and returns its failures.
 std::vector<std::string> runScript(std::string_view text) {
     auto script = readScript(text);
-    EXPECT_TRUE(script) << (script ? std::string() : script.error().text());
+    EXPECT_TRUE(script) << (script ? std::string() : script.error().english());
     Cluster cluster(script->cluster);
     ScriptPlayer player(cluster, *script);
     cluster.runFor(script->duration);

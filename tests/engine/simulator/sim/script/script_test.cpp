@@ -9,13 +9,13 @@ using namespace std::chrono_literals;
 
 Script mustRead(std::string_view text, const ScriptOverrides& overrides = {}) {
     auto script = readScript(text, overrides);
-    EXPECT_TRUE(script) << (script ? std::string() : script.error().text());
+    EXPECT_TRUE(script) << (script ? std::string() : script.error().english());
     return script ? std::move(*script) : Script{};
 }
 
 std::string errorOf(std::string_view text) {
     const auto script = readScript(text);
-    return script ? std::string("none") : script.error().text();
+    return script ? std::string("none") : script.error().english();
 }
 
 TEST(Script, ParsesHeader) {
@@ -140,7 +140,7 @@ TEST(Script, SurvivesRandomInput) {
         }
         const auto script = readScript(text);
         if (!script) {
-            EXPECT_EQ(script.error().text().rfind("line ", 0), 0u) << script.error();
+            EXPECT_EQ(script.error().english().rfind("line ", 0), 0u) << script.error();
         }
     }
 }
