@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/common/base/random.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/recording/entry.h"
 #include "engine/products/products.h"
@@ -120,7 +121,7 @@ public:
 private:
     template <typename T, typename Use>
     void makeAlternative(Use& use) {
-        if constexpr (kIsInstanceOf<T, std::variant>) {
+        if constexpr (base::Variant<T>) {
             makeAlternatives<T>(use);
         } else {
             use(make<T>());
@@ -289,7 +290,7 @@ std::string dumpFields(const T& value) {
         return value ? dumpFields(*value) : "none";
     } else if constexpr (kIsInstanceOf<T, base::Shared>) {
         return dumpFields(*value);
-    } else if constexpr (kIsInstanceOf<T, std::variant>) {
+    } else if constexpr (base::Variant<T>) {
         return std::to_string(value.index()) + ":" +
                std::visit([](const auto& active) { return dumpFields(active); }, value);
     } else if constexpr (kIsInstanceOf<T, std::tuple> || kIsInstanceOf<T, std::pair>) {

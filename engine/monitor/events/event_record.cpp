@@ -28,4 +28,6 @@ std::size_t estimateSize(const SessionEvent& event) {
     return 0;
 }
 
+SWIMSCOPE_DEFINE_VARIANT(SessionEvent);
+
 }  // namespace swimscope::events

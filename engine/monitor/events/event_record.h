@@ -10,6 +10,7 @@
 #include "engine/common/base/localized_text.h"
 #include "engine/common/base/shared.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "engine/monitor/diagnosis/status/change.h"
 #include "engine/monitor/diagnosis/status/cluster_status_ref.h"
@@ -55,12 +56,14 @@ struct StatusEvaluated {
 };
 /// Internal to the engine. Front ends receive the feed that FeedBuilder assembles from these
 /// events.
-using SessionEvent =
-    std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
-                 MemberListing, SessionEnded, poller::PollerEvent, StatusEvaluated,
-                 diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
-                 ConnectionState, PollingState, MessageRef, diagnosis::FindingEvent,
-                 LocalNodeSample, JournalEntry, JournalHistory, CaptureState>;
+struct SessionEvent
+    : std::variant<swim::Event, app_protocols::AppEvent, SessionStarted, SessionNotice, NodeMetrics,
+                   MemberListing, SessionEnded, poller::PollerEvent, StatusEvaluated,
+                   diagnosis::Change, diagnosis::SuspectedNode, EndpointDiagnosed, PollerMetrics,
+                   ConnectionState, PollingState, MessageRef, diagnosis::FindingEvent,
+                   LocalNodeSample, JournalEntry, JournalHistory, CaptureState> {
+    SWIMSCOPE_DECLARE_VARIANT(SessionEvent);
+};
 
 /// An event with its timestamp and the ID of the node that it comes from. Thousands may be queued,
 /// so large, rare payloads are stored out of line (base::Shared).

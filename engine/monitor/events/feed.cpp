@@ -39,4 +39,6 @@ std::size_t estimateSize(const FeedRecord& record) {
     return 0;
 }
 
+SWIMSCOPE_DEFINE_VARIANT(FeedValue);
+
 }  // namespace swimscope::events

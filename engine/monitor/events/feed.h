@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/status/change.h"
 #include "engine/monitor/diagnosis/status/cluster_status_ref.h"
 #include "engine/monitor/diagnosis/status/suspicion_record.h"
@@ -72,8 +73,10 @@ struct CommandResult {
     std::shared_ptr<const diagnosis::EndpointDiagnosis> endpoint{};
 };
 
-using FeedValue = std::variant<StatusUpdate, Suspicion, JournalEntry, JournalHistory, MessageRef,
-                               Measurement, SessionUpdate, CommandResult>;
+struct FeedValue : std::variant<StatusUpdate, Suspicion, JournalEntry, JournalHistory, MessageRef,
+                                Measurement, SessionUpdate, CommandResult> {
+    SWIMSCOPE_DECLARE_VARIANT(FeedValue);
+};
 
 struct FeedRecord {
     base::Instant instant{};

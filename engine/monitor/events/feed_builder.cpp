@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/limits.h"
 
 namespace swimscope::events {
@@ -23,14 +24,11 @@ struct FeedBuilder::Visitor {
 
     template <typename Event>
     void operator()(Event& event) {
-        if constexpr (std::is_convertible_v<Event, Measurement>) {
+        if constexpr (base::Variant<Event>) {
+            std::visit(*this, event);
+        } else if constexpr (std::is_convertible_v<Event, Measurement>) {
             publish(Measurement(std::move(event)));
         }
-    }
-
-    template <typename... Events>
-    void operator()(std::variant<Events...>& event) {
-        std::visit(*this, event);
     }
 
     void operator()(MessageRef& message) { publish(std::move(message)); }

@@ -5,6 +5,7 @@
 
 #include "engine/common/base/format.h"
 #include "engine/common/base/redactor.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/tag_changes.h"
 #include "engine/node/swim/membership/transition.h"
@@ -61,6 +62,7 @@ JournalEntry makePeerEntry(JournalKind kind, JournalSeverity severity, const bas
 }
 
 template <typename Event>
+    requires(!base::Variant<Event>)
 OptionalEntry describe(const Event&, const JournalContext&) {
     return std::nullopt;
 }

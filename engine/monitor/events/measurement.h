@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "engine/common/base/shared.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "engine/monitor/diagnosis/ping/ping_classifier.h"
 #include "engine/monitor/events/local_node_sample.h"
@@ -83,7 +84,9 @@ struct PollerMetrics {
     std::uint64_t totalBytesReceived = 0;
 };
 
-using Measurement = std::variant<Ping, PolledList, PollFailure, PollRound, LinkProbe, ReverseProbe,
-                                 EndpointDiagnosed, PollerMetrics, NodeMetrics, LocalNodeSample>;
+struct Measurement : std::variant<Ping, PolledList, PollFailure, PollRound, LinkProbe, ReverseProbe,
+                                  EndpointDiagnosed, PollerMetrics, NodeMetrics, LocalNodeSample> {
+    SWIMSCOPE_DECLARE_VARIANT(Measurement);
+};
 
 }  // namespace swimscope::events

@@ -10,6 +10,7 @@
 #include "engine/common/base/address.h"
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/poller/doctor/endpoint_check_result.h"
 
 /// Commands accepted by the poller. Each command produces PollerResult events with its ID.
@@ -144,9 +145,11 @@ struct PingMember {
 /// Stops polling, gossip and link sampling, connectivity measurement and reverse probes.
 struct StopPolling {};
 
-using PollerCommand = std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip,
-                                   MeasureConnectivity, SampleLinks, ScanLinks, RunReverseProbes,
-                                   CheckEndpoint, SendAppQuery, AddFormerMember, SendPingSeries,
-                                   SendPaddedPings, StopPolling, PingMember, SendMessage>;
+struct PollerCommand : std::variant<FetchMembers, PollCluster, PollMembers, SampleGossip,
+                                    MeasureConnectivity, SampleLinks, ScanLinks, RunReverseProbes,
+                                    CheckEndpoint, SendAppQuery, AddFormerMember, SendPingSeries,
+                                    SendPaddedPings, StopPolling, PingMember, SendMessage> {
+    SWIMSCOPE_DECLARE_VARIANT(PollerCommand);
+};
 
 }  // namespace swimscope::poller

@@ -36,4 +36,6 @@ const char* fetchErrorName(FetchError kind) {
     return "other";
 }
 
+SWIMSCOPE_DEFINE_VARIANT(PollerEvent);
+
 }  // namespace swimscope::poller

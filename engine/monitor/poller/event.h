@@ -11,6 +11,7 @@
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/localized_text.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/common/io/failure.h"
 #include "engine/monitor/poller/doctor/endpoint_check_result.h"
 #include "engine/monitor/poller/member_view.h"
@@ -238,9 +239,11 @@ struct PollerResult {
     base::LocalizedText sendError{};
 };
 
-using PollerEvent =
-    std::variant<FetchSucceeded, FetchFailed, PollProgress, GossipReceived, PingCompleted,
-                 PingSeriesCompleted, PaddedPingsCompleted, LinkProbed, ReverseProbeReceived,
-                 EndpointChecked, InputRejected, PollerResult>;
+struct PollerEvent
+    : std::variant<FetchSucceeded, FetchFailed, PollProgress, GossipReceived, PingCompleted,
+                   PingSeriesCompleted, PaddedPingsCompleted, LinkProbed, ReverseProbeReceived,
+                   EndpointChecked, InputRejected, PollerResult> {
+    SWIMSCOPE_DECLARE_VARIANT(PollerEvent);
+};
 
 }  // namespace swimscope::poller

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/common/base/bytes.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/events/connection_state.h"
 #include "engine/monitor/poller/command.h"
 #include "engine/node/app_protocols/event.h"
@@ -199,12 +200,14 @@ struct WatchCommand {
     bool operator==(const WatchCommand&) const = default;
 };
 
-using SessionCommand =
-    std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
-                 UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
-                 HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
-                 AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
-                 ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand, TestUdpCommand,
-                 SetFaultCommand, poller::PollerCommand>;
+struct SessionCommand
+    : std::variant<JoinCommand, LeaveCommand, MembersCommand, SendCommand, BroadcastCommand,
+                   UserEventCommand, QueryCommand, PingCommand, SetMetaCommand, SetTagsCommand,
+                   HealthCommand, KeysCommand, SetVerificationCommand, SetModeCommand,
+                   AcknowledgeCommand, ConnectivityCommand, SetPollingCommand, RefreshCommand,
+                   ApproveCommand, AcceptJoinCommand, WatchCommand, CaptureCommand, TestUdpCommand,
+                   SetFaultCommand, poller::PollerCommand> {
+    SWIMSCOPE_DECLARE_VARIANT(SessionCommand);
+};
 
 }  // namespace swimscope::session

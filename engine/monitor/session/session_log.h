@@ -4,6 +4,7 @@
 #include <typeinfo>
 #include <variant>
 
+#include "engine/common/base/variant.h"
 #include "engine/monitor/events/feed.h"
 #include "engine/monitor/session/session.h"
 
@@ -16,13 +17,13 @@ namespace swimscope::session {
 /// and the text after redact(). It logs no metadata.
 class SessionLog {
 public:
-    template <typename... Commands>
-    void logCommand(swim::CommandId id, const std::variant<Commands...>& command) const {
-        std::visit([&](const auto& inner) { this->logCommand(id, inner); }, command);
-    }
     template <typename Command>
-    void logCommand(swim::CommandId id, const Command&) const {
-        logCommandType(id, typeid(Command));
+    void logCommand(swim::CommandId id, const Command& command) const {
+        if constexpr (base::Variant<Command>) {
+            std::visit([&](const auto& inner) { this->logCommand(id, inner); }, command);
+        } else {
+            logCommandType(id, typeid(Command));
+        }
     }
     void logRecord(const events::FeedRecord& record);
     void logStartError(const base::Phrase& error) const;

@@ -13,6 +13,7 @@
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/shared.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/node/app_protocols/serf/serf_status.h"
 #include "engine/node/swim/event.h"
 
@@ -124,7 +125,9 @@ struct QueryFinished {
     std::vector<std::string> noReply{};
 };
 
-using AppEvent =
-    std::variant<AppMessage, UserEvent, QueryReceived, StatusChanged, QueryResponse, QueryFinished>;
+struct AppEvent : std::variant<AppMessage, UserEvent, QueryReceived, StatusChanged, QueryResponse,
+                               QueryFinished> {
+    SWIMSCOPE_DECLARE_VARIANT(AppEvent);
+};
 
 }  // namespace swimscope::app_protocols

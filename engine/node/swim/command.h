@@ -9,6 +9,7 @@
 #include "engine/common/base/address.h"
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/node/swim/reliable_message.h"
 
 /// Commands that an application submits to a node. Each produces CommandResult events with the
@@ -94,7 +95,9 @@ struct SetGossipVerify {
     std::optional<bool> outgoing = std::nullopt;
 };
 
-using Command = std::variant<Join, Leave, SendBestEffort, SendToAddress, SendReliable, Broadcast,
-                             SendPing, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetGossipVerify>;
+struct Command : std::variant<Join, Leave, SendBestEffort, SendToAddress, SendReliable, Broadcast,
+                              SendPing, UpdateNode, KeyAdd, KeyUse, KeyRemove, SetGossipVerify> {
+    SWIMSCOPE_DECLARE_VARIANT(Command);
+};
 
 }  // namespace swimscope::swim

@@ -11,6 +11,7 @@
 #include "engine/common/base/localized_text.h"
 #include "engine/common/base/result.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/node/swim/member.h"
 
 /// Events emitted by a node. Every state change of every member is reported exactly once.
@@ -167,10 +168,12 @@ struct CommandResult {
     base::Error cause{};
 };
 
-using Event =
-    std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied, NodeLeft,
-                 NodeUpdated, NodeNameConflict, NodeReaped, SelfRefuted, NameTaken, MessageReceived,
-                 ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged, PushPullDone,
-                 PeerInputRejected, CommandResult, NodeJoinBatch>;
+struct Event
+    : std::variant<NodeJoined, NodeSuspected, SuspicionConfirmed, NodeRefuted, NodeDied, NodeLeft,
+                   NodeUpdated, NodeNameConflict, NodeReaped, SelfRefuted, NameTaken,
+                   MessageReceived, ProbeAnswered, ProbeFailed, UdpBlocked, HealthChanged,
+                   PushPullDone, PeerInputRejected, CommandResult, NodeJoinBatch> {
+    SWIMSCOPE_DECLARE_VARIANT(Event);
+};
 
 }  // namespace swimscope::swim

@@ -24,4 +24,6 @@ std::optional<Input> toInput(const swim::Event& event) {
     return std::visit(kSelectInput, event);
 }
 
+SWIMSCOPE_DEFINE_VARIANT(Input);
+
 }  // namespace swimscope::diagnosis

@@ -9,6 +9,7 @@
 #include "engine/common/base/address.h"
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/input/configured_agent.h"
 #include "engine/monitor/diagnosis/status/finding.h"
 #include "engine/monitor/diagnosis/status/verdict.h"
@@ -166,19 +167,23 @@ struct RuleDisabled {
 
 /// A fact that changes the state of the Analyzer. Each alternative is a self-contained value that
 /// refers to no mutable object, so a sequence of inputs can be stored and replayed.
-using Input = std::variant<
-    // Events of the poller. The local node's member list also arrives as FetchSucceeded.
-    poller::FetchSucceeded, poller::FetchFailed, poller::PollProgress, poller::GossipReceived,
-    poller::PingCompleted, poller::PingSeriesCompleted, poller::PaddedPingsCompleted,
-    poller::LinkProbed, poller::ReverseProbeReceived, poller::EndpointChecked,
-    // Events of the local node.
-    swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
-    swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered, swim::ProbeFailed,
-    // Facts from the session.
-    app_protocols::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused,
-    LocalAddressesFound, HistoryRestored, LocalNodeStarted, LocalNodeStopped, InboundUdpChecked,
-    UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected, PodsListed,
-    RaftQueryingChanged, RaftQueried, ConfiguredAgent, LocalNodeLeft>;
+struct Input
+    : std::variant<
+          // Events of the poller. The local node's member list also arrives as FetchSucceeded.
+          poller::FetchSucceeded, poller::FetchFailed, poller::PollProgress, poller::GossipReceived,
+          poller::PingCompleted, poller::PingSeriesCompleted, poller::PaddedPingsCompleted,
+          poller::LinkProbed, poller::ReverseProbeReceived, poller::EndpointChecked,
+          // Events of the local node.
+          swim::NodeJoined, swim::NodeJoinBatch, swim::NodeSuspected, swim::SuspicionConfirmed,
+          swim::NodeRefuted, swim::NodeDied, swim::NameTaken, swim::ProbeAnswered,
+          swim::ProbeFailed,
+          // Facts from the session.
+          app_protocols::SerfMemberAddress, WallClockSynced, SystemResumed, PollingPaused,
+          LocalAddressesFound, HistoryRestored, LocalNodeStarted, LocalNodeStopped,
+          InboundUdpChecked, UdpProbingChanged, Acknowledged, RuleDisabled, NodeCountExpected,
+          PodsListed, RaftQueryingChanged, RaftQueried, ConfiguredAgent, LocalNodeLeft> {
+    SWIMSCOPE_DECLARE_VARIANT(Input);
+};
 
 /// Returns the event as an input, or nullopt if the analyzer does not use events of its type.
 std::optional<Input> toInput(const poller::PollerEvent& event);

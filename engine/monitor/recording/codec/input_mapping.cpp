@@ -443,7 +443,7 @@ void map(Mapper& mapper, pb::MemberRole& pb, app_protocols::MemberRole& value) {
 }
 
 bool map(Mapper& mapper, pb::Input& pb, diagnosis::Input& value) {
-    static_assert(std::variant_size_v<diagnosis::Input> == 37,
+    static_assert(base::kAlternativeCount<diagnosis::Input> == 37,
                   "Add the new input to recording.proto and to this function");
     PB_ALTERNATIVE(fetch_succeeded, poller::FetchSucceeded);
     PB_ALTERNATIVE(fetch_failed, poller::FetchFailed);

@@ -17,6 +17,7 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/result.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/observer_key.h"
 #include "engine/monitor/poller/fetch/view_budget.h"
@@ -249,15 +250,17 @@ private:
             return std::get_if<Type>(&variant);
         } else {
             Type* found = nullptr;
-            const auto search = [&]<typename Inner>(Inner* inner) {
-                if constexpr (requires { std::variant_size<Inner>::value; }) {
-                    if (inner) {
-                        found = findAlternative<Type>(*inner);
-                    }
-                }
-            };
-            (search(std::get_if<Types>(&variant)), ...);
+            (searchAlternative<Types>(variant, found), ...);
             return found;
+        }
+    }
+
+    template <typename Inner, typename Type>
+    static void searchAlternative(auto& variant, Type*& found) {
+        if constexpr (base::Variant<Inner>) {
+            if (Inner* inner = std::get_if<Inner>(&variant)) {
+                found = findAlternative<Type>(*inner);
+            }
         }
     }
 

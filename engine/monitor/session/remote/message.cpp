@@ -96,4 +96,6 @@ base::Error protocolError() {
     return {base::phrase("The other side sent invalid data")};
 }
 
+SWIMSCOPE_DEFINE_VARIANT(Message);
+
 }  // namespace swimscope::session::remote

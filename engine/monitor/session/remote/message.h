@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "engine/common/base/result.h"
+#include "engine/common/base/variant.h"
 #include "engine/monitor/capture/packet.h"
 #include "engine/monitor/diagnosis/input/input.h"
 #include "engine/monitor/session/command.h"
@@ -70,10 +71,12 @@ struct Refusal {
     base::Phrase reason;
 };
 
-using Message =
-    std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest, HistoryChunk,
-                 EntryBlock, Refusal, StateReport, KeyRequest, KeyList, diagnosis::HistoryRestored,
-                 diagnosis::PodsListed, CaptureRequest, capture::PacketBatch>;
+struct Message : std::variant<Heartbeat, StartRequest, AttachRequest, CommandRequest, ChunkRequest,
+                              HistoryChunk, EntryBlock, Refusal, StateReport, KeyRequest, KeyList,
+                              diagnosis::HistoryRestored, diagnosis::PodsListed, CaptureRequest,
+                              capture::PacketBatch> {
+    SWIMSCOPE_DECLARE_VARIANT(Message);
+};
 
 /// Version of proto/remote.proto, and of the keys and values of the settings in a StartRequest.
 inline constexpr std::uint32_t kProtocolVersion = 10;

@@ -381,7 +381,7 @@ void map(Mapper& mapper, pb::WatchCommand& pb, WatchCommand& value) {
 
 void mapCommand(Mapper& mapper, pb::CommandRequest& pb, SessionCommand& value) {
     // A remote session takes no CaptureCommand and no SetFaultCommand.
-    static_assert(std::variant_size_v<SessionCommand> == 25, "Map the new command");
+    static_assert(base::kAlternativeCount<SessionCommand> == 25, "Map the new command");
     MAP_ALTERNATIVE(join, JoinCommand);
     MAP_ALTERNATIVE(leave, LeaveCommand);
     MAP_ALTERNATIVE(members, MembersCommand);
@@ -540,7 +540,7 @@ void map(Mapper& mapper, pb::Empty&, diagnosis::PodsListed& value) {
 }
 
 void map(Mapper& mapper, pb::Message& pb, Message& value) {
-    static_assert(std::variant_size_v<Message> == 15, "Map the new message");
+    static_assert(base::kAlternativeCount<Message> == 15, "Map the new message");
     MAP_ALTERNATIVE(heartbeat, Heartbeat);
     MAP_ALTERNATIVE(start_request, StartRequest);
     MAP_ALTERNATIVE(attach_request, AttachRequest);

@@ -4,6 +4,7 @@
 #include <string>
 #include <variant>
 
+#include "engine/common/base/variant.h"
 #include "engine/simulator/lab/picture/geometry.h"
 #include "engine/simulator/lab/scene/scene.h"
 
@@ -137,8 +138,10 @@ struct CheckMark {
 
 }  // namespace shape
 
-using Shape = std::variant<shape::Text, shape::Line, shape::Arrow, shape::Box, shape::BrokenLink,
-                           shape::Cross, shape::PacketDot, shape::PacketPill, shape::NodeBody,
-                           shape::TimerRing, shape::StateGlyph, shape::CheckMark>;
+struct Shape : std::variant<shape::Text, shape::Line, shape::Arrow, shape::Box, shape::BrokenLink,
+                            shape::Cross, shape::PacketDot, shape::PacketPill, shape::NodeBody,
+                            shape::TimerRing, shape::StateGlyph, shape::CheckMark> {
+    SWIMSCOPE_DECLARE_VARIANT(Shape);
+};
 
 }  // namespace swimscope::lab

@@ -8,6 +8,7 @@
 #include "engine/common/base/address.h"
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/base/variant.h"
 #include "engine/simulator/sim/ids.h"
 #include "engine/simulator/sim/network/latency.h"
 #include "engine/simulator/sim/network/network.h"
@@ -195,9 +196,11 @@ struct RotateKey {
     base::Bytes key;
 };
 
-using Fault = std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Stall, Cut,
-                           RestoreLink, Partition, Heal, Block, Disable, SetLoss, SetLatency,
-                           SetDuplicate, SetReorder, SetMtu, SetRateLimit, AddHost, JoinHosts,
-                           BroadcastText, SendText, SetMeta, RotateKey, DropPacket>;
+struct Fault : std::variant<Kill, Pause, Resume, Restart, LeaveGracefully, Slow, Stutter, Stall,
+                            Cut, RestoreLink, Partition, Heal, Block, Disable, SetLoss, SetLatency,
+                            SetDuplicate, SetReorder, SetMtu, SetRateLimit, AddHost, JoinHosts,
+                            BroadcastText, SendText, SetMeta, RotateKey, DropPacket> {
+    SWIMSCOPE_DECLARE_VARIANT(Fault);
+};
 
 }  // namespace swimscope::sim

@@ -2,6 +2,7 @@
 
 #include <variant>
 
+#include "engine/common/base/variant.h"
 #include "engine/monitor/diagnosis/endpoint_diagnosis.h"
 #include "engine/monitor/poller/event.h"
 #include "engine/node/app_protocols/serf/serf_address_lookup.h"
@@ -10,9 +11,11 @@
 namespace swimscope::session {
 
 /// An event of the poller or the local node that a join can wait for. A view is always complete.
-using JoinInput =
-    std::variant<poller::MemberViewRef, poller::FetchFailed, poller::PollerResult,
-                 poller::ReverseProbeReceived, poller::PingCompleted, diagnosis::EndpointDiagnosis,
-                 app_protocols::SerfMemberAddress, swim::CommandResult, swim::PushPullDone>;
+struct JoinInput : std::variant<poller::MemberViewRef, poller::FetchFailed, poller::PollerResult,
+                                poller::ReverseProbeReceived, poller::PingCompleted,
+                                diagnosis::EndpointDiagnosis, app_protocols::SerfMemberAddress,
+                                swim::CommandResult, swim::PushPullDone> {
+    SWIMSCOPE_DECLARE_VARIANT(JoinInput);
+};
 
 }  // namespace swimscope::session

@@ -25,9 +25,11 @@ Command transmitCommand(const Command& command) {
 }
 
 /// Returns a default value of each alternative.
-template <typename... Types>
-std::vector<std::variant<Types...>> listAlternatives(const std::variant<Types...>&) {
-    return {Types{}...};
+template <typename Variant>
+std::vector<Variant> listAlternatives() {
+    return []<typename... Types>(const std::variant<Types...>&) {
+        return std::vector<Variant>{Types{}...};
+    }(Variant());
 }
 
 TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
@@ -50,12 +52,12 @@ TEST(StreamParser, ReassemblesMessagesAndEnforcesLimit) {
 }
 
 TEST(RemoteMessage, KeepsTheTypeOfEveryMessageAndCommand) {
-    for (const Message& message : listAlternatives(Message())) {
+    for (const Message& message : listAlternatives<Message>()) {
         const auto decoded = decodeFrame(encodeFrame(message));
         ASSERT_TRUE(decoded) << message.index();
         EXPECT_EQ(decoded->index(), message.index());
     }
-    for (const SessionCommand& command : listAlternatives(SessionCommand())) {
+    for (const SessionCommand& command : listAlternatives<SessionCommand>()) {
         if (!std::holds_alternative<CaptureCommand>(command) &&
             !std::holds_alternative<SetFaultCommand>(command)) {
             EXPECT_EQ(transmit(CommandRequest{1, command}).command.index(), command.index());

@@ -1,0 +1,7 @@
+#include "engine/monitor/events/measurement.h"
+
+namespace swimscope::events {
+
+SWIMSCOPE_DEFINE_VARIANT(Measurement);
+
+}  // namespace swimscope::events

@@ -1,0 +1,7 @@
+#include "engine/simulator/sim/cluster/fault.h"
+
+namespace swimscope::sim {
+
+SWIMSCOPE_DEFINE_VARIANT(Fault);
+
+}  // namespace swimscope::sim
