@@ -18,7 +18,7 @@ add_custom_target(unit_tests)
 # The GoogleTest suites that use sockets, threads or processes, as LAYER.SUITE. The lint rule
 # realtime_labels checks that the list is complete.
 set(realtime_suites
-  base.TextFile
+  base.PosixQuote base.TextFile
   capture.PcapFifo capture.PcapPipe
   cli.AsyncStream cli.AsyncStreamTo cli.NodeProgram cli.PollProgram cli.TextStyle cli.WriteText
   library.Channel library.Cluster

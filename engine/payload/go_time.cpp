@@ -1,9 +1,10 @@
 #include "engine/payload/go_time.h"
 
-#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
+
+#include "engine/common/base/time_scanner.h"
 
 namespace swimscope::payload {
 
@@ -59,65 +60,33 @@ struct ParsedTime {
     int zone = kGoUtcZone;
 };
 
-/// Returns true if `text` equals `pattern`, in which 0 stands for any digit.
-bool matchesDigitPattern(std::string_view text, std::string_view pattern) {
-    return std::ranges::equal(text, pattern, [](char letter, char expected) {
-        return expected == '0' ? letter >= '0' && letter <= '9' : letter == expected;
-    });
-}
-
-int readTimeDigits(std::string_view digits) {
-    int number = 0;
-    for (const char digit : digits) {
-        number = 10 * number + (digit - '0');
-    }
-    return number;
-}
-
-std::optional<int> parseTimeZone(std::string_view text) {
-    if (text == "Z") {
-        return kGoUtcZone;
-    }
-    if (!matchesDigitPattern(text, "+00:00") && !matchesDigitPattern(text, "-00:00")) {
-        return std::nullopt;
-    }
-    const int minutes = readTimeDigits(text.substr(4));
-    const int distance = 60 * readTimeDigits(text.substr(1, 2)) + minutes;
-    const int zone = text.front() == '-' ? -distance : distance;
-    if (minutes > 59 || distance > kMaxZoneMinutes || zone == kGoUtcZone) {
-        return std::nullopt;
-    }
-    return zone;
-}
-
 std::optional<ParsedTime> parseRfc3339(std::string_view text) {
-    constexpr std::string_view kPattern = "0000-00-00T00:00:00";
-    constexpr std::size_t kFractionDigits = 9;
-    if (!matchesDigitPattern(text.substr(0, kPattern.size()), kPattern)) {
+    using namespace std::string_view_literals;
+    base::TimeScanner scanner(text);
+    const std::chrono::sys_days date = scanner.readDate();
+    scanner.require(scanner.skip("T"));
+    const std::string_view timeText = scanner.rest();
+    const std::chrono::nanoseconds timeOfDay = scanner.readTimeOfDay();
+    const std::string_view zoneText = scanner.rest();
+    const std::chrono::minutes offset = scanner.readZone().value_or(std::chrono::minutes(0));
+
+    // Unlike ISO 8601, RFC 3339 requires the seconds, and a zone in one of two forms.
+    const std::size_t timeLength = timeText.size() - zoneText.size();
+    scanner.require(timeLength >= "00:00:00"sv.size() &&
+                    timeLength <= "00:00:00.000000000"sv.size());
+    const bool isUtc = zoneText == "Z";
+    if (!isUtc) {
+        scanner.require(zoneText.size() == "+00:00"sv.size() && zoneText[3] == ':');
+        scanner.require(offset.count() != kGoUtcZone &&
+                        std::abs(offset.count()) <= kMaxZoneMinutes);
+    }
+    if (!scanner.isComplete()) {
         return std::nullopt;
     }
-    const auto field = [text](std::size_t offset) {
-        return readTimeDigits(text.substr(offset, 2));
-    };
-    const std::chrono::year_month_day date =
-        std::chrono::year(readTimeDigits(text.substr(0, 4))) / field(5) / field(8);
-    std::string_view rest = text.substr(kPattern.size());
-    std::string fraction;
-    if (rest.starts_with('.')) {
-        fraction = rest.substr(1, rest.find_first_not_of("0123456789", 1) - 1);
-        rest.remove_prefix(1 + fraction.size());
-    }
-    const std::optional<int> zone = parseTimeZone(rest);
-    const bool isTimeOfDay = field(11) <= 23 && field(14) <= 59 && field(17) <= 59;
-    const bool isValid = date.ok() && isTimeOfDay && fraction.size() <= kFractionDigits;
-    if (!zone || !isValid) {
-        return std::nullopt;
-    }
-    fraction.resize(kFractionDigits, '0');
-    const std::chrono::sys_seconds time =
-        std::chrono::sys_days(date) + std::chrono::seconds(field(17)) +
-        std::chrono::minutes(60 * field(11) + field(14) - (*zone == kGoUtcZone ? 0 : *zone));
-    return ParsedTime{time.time_since_epoch().count(), readTimeDigits(fraction), *zone};
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(timeOfDay);
+    const std::chrono::sys_seconds time = date + seconds - offset;
+    return ParsedTime{time.time_since_epoch().count(), (timeOfDay - seconds).count(),
+                      isUtc ? kGoUtcZone : static_cast<int>(offset.count())};
 }
 
 }  // namespace

@@ -105,15 +105,6 @@ struct GobSchema {
     std::vector<GobTypeUse> valueTypes;
 };
 
-/// gob sends the bytes of a float in reverse order, which shortens round numbers.
-std::uint64_t reverseGobBytes(std::uint64_t bits) {
-    std::uint64_t reversed = 0;
-    for (int shift = 0; shift < 64; shift += 8) {
-        reversed = reversed << 8 | (bits >> shift & 0xff);
-    }
-    return reversed;
-}
-
 json::Value makeGobBinary(base::BytesView bytes, PayloadForm form) {
     if (form == PayloadForm::Typed) {
         return makeBytesCall(kBytesCall, bytes);
@@ -250,7 +241,8 @@ private:
     }
 
     json::Value readFloat() {
-        return makeFloatValue(std::bit_cast<double>(reverseGobBytes(readUint())));
+        // gob sends the bytes of a float in reverse order, which shortens round numbers.
+        return makeFloatValue(std::bit_cast<double>(std::byteswap(readUint())));
     }
 
     /// Reads a number of bytes or elements. Each element takes at least one byte.
@@ -655,7 +647,7 @@ private:
             return makeValueError(
                 field, base::phrase("a number that fits {0}", base::verbatim("float64")));
         }
-        appendGobUint(out, reverseGobBytes(std::bit_cast<std::uint64_t>(*number)));
+        appendGobUint(out, std::byteswap(std::bit_cast<std::uint64_t>(*number)));
         return {};
     }
 

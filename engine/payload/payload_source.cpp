@@ -54,12 +54,11 @@ std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
 base::Phrase describeTextPosition(std::string_view text, std::size_t offset) {
     std::size_t line = 1;
     std::size_t column = 1;
-    for (const std::uint8_t byte : base::asBytes(text.substr(0, offset))) {
-        const bool isContinuationByte = (byte & 0xc0) == 0x80;
+    for (const char byte : text.substr(0, offset)) {
         if (byte == '\n') {
             ++line;
             column = 1;
-        } else if (!isContinuationByte) {
+        } else if (base::startsCodePoint(byte)) {
             ++column;
         }
     }

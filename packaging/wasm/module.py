@@ -12,7 +12,7 @@ WORK = ROOT / "build/wasm"
 ZIG_PREFIX = ROOT / "build/zig"
 
 # These need files, threads or a native library. adapters.cpp replaces what the simulator calls.
-NATIVE_SOURCES = ("common/base/base64_groups.cpp", "common/base/key_fingerprint.cpp",
+NATIVE_SOURCES = ("common/base/base64_groups.cpp", "common/base/key_fingerprint.cpp", "common/base/key_parser.cpp",
                   "common/base/output_file.cpp", "common/base/redactor.cpp", "common/base/rewording.cpp",
                   "common/base/text_file.cpp", "node/wire/aes_gcm.cpp", "common/base/checksum.cpp",
                   "node/wire/snappy.cpp")

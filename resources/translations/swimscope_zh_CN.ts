@@ -10643,6 +10643,10 @@
             <source>The actions so far do not solve the exercise. Choose another action, or repeat an earlier one.</source>
             <translation>目前的操作还不能完成练习。请再选择一项操作，或重复之前的操作。</translation>
         </message>
+        <message>
+            <source>Invalid text: expected UTF-16 after its byte order mark</source>
+            <translation>文本无效：字节顺序标记之后应为 UTF-16</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>

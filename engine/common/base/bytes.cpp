@@ -295,7 +295,7 @@ std::string truncateText(std::string_view text, std::size_t max) {
         return std::string(text);
     }
     std::size_t end = max;
-    while (end > 0 && max - end < 3 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) {
+    while (end > 0 && max - end < 3 && !startsCodePoint(text[end])) {
         --end;
     }
     return std::string(text.substr(0, end)) + "...";

@@ -64,6 +64,11 @@ std::optional<std::uint64_t> takeVarint(BytesView& bytes);
 /// malformed.
 std::size_t utf8SequenceLength(BytesView bytes);
 
+/// Returns false for a byte that continues a UTF-8 sequence.
+constexpr bool startsCodePoint(char byte) {
+    return (static_cast<unsigned char>(byte) & 0xc0) != 0x80;
+}
+
 /// Decodes a well-formed UTF-8 sequence.
 char32_t decodeCodePoint(BytesView sequence);
 

@@ -164,20 +164,7 @@ private:
 }  // namespace
 
 ScannedConfig scanConfig(std::string_view text) {
-    const std::string plain = withoutByteOrderMark(text);
-    return ConfigScanner(plain).scan();
-}
-
-std::string withoutByteOrderMark(std::string_view text) {
-    if (text.starts_with("\xef\xbb\xbf")) {
-        return std::string(text.substr(3));
-    }
-    std::string plain(text);
-    if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
-        plain.erase(0, 2);
-        std::erase(plain, '\0');
-    }
-    return plain;
+    return ConfigScanner(text).scan();
 }
 
 }  // namespace swimscope::base

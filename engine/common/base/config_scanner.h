@@ -26,7 +26,4 @@ struct ScannedConfig {
 /// because configurations often contain template syntax that a strict parser rejects.
 ScannedConfig scanConfig(std::string_view text);
 
-/// Strips a UTF-8 byte order mark and narrows UTF-16 text, both of which Windows tools produce.
-std::string withoutByteOrderMark(std::string_view text);
-
 }  // namespace swimscope::base

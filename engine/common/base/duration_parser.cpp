@@ -51,21 +51,21 @@ std::optional<std::uint64_t> parseBillionths(std::string_view text) {
     return number->whole * kBillionthsPerUnit + number->billionths;
 }
 
-std::optional<Duration> parseDuration(std::string_view text) {
+std::optional<Duration> parseDuration(std::string_view text, Duration longest) {
     if (text == "0") {
         return Duration{};
     }
-    constexpr Duration kLongest = std::chrono::hours(1000);
     constexpr std::pair<std::string_view, std::uint64_t> kUnits[] = {
-        {"ms", 1'000'000},    {"us", 1'000},         {"ns", 1},
-        {"s", 1'000'000'000}, {"m", 60'000'000'000}, {"h", 3'600'000'000'000},
+        {"ms", 1'000'000},         {"us", 1'000},         {"ns", 1},
+        {"s", 1'000'000'000},      {"m", 60'000'000'000}, {"h", 3'600'000'000'000},
+        {"d", 86'400'000'000'000},
     };
     for (const auto& [unit, scale] : kUnits) {
         if (!text.ends_with(unit)) {
             continue;
         }
         const auto amount = parseDecimal(text.substr(0, text.size() - unit.size()),
-                                         static_cast<std::uint64_t>(kLongest.count()) / scale);
+                                         static_cast<std::uint64_t>(longest.count()) / scale);
         if (!amount) {
             return std::nullopt;
         }
@@ -73,7 +73,7 @@ std::optional<Duration> parseDuration(std::string_view text) {
                                        ? amount->billionths * (scale / kBillionthsPerUnit)
                                        : amount->billionths * scale / kBillionthsPerUnit;
         const Duration duration(static_cast<std::int64_t>(amount->whole * scale + part));
-        return duration <= kLongest ? std::optional(duration) : std::nullopt;
+        return duration <= longest ? std::optional(duration) : std::nullopt;
     }
     return std::nullopt;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -8,9 +9,13 @@
 
 namespace swimscope::base {
 
-/// Parses a duration such as "90s", "1.5s", "500ms", "20us", "5m" or "2h". "0" needs no unit. The
-/// range is 0 to 1000 h.
-std::optional<Duration> parseDuration(std::string_view text);
+/// The longest duration that selects a part of a history.
+inline constexpr Duration kLongestAge = std::chrono::hours(100'000);
+
+/// Parses a duration such as "90s", "1.5s", "500ms", "20us", "5m", "2h" or "7d". "0" needs no unit.
+/// The range is 0 to `longest`, which must not exceed kLongestAge.
+std::optional<Duration> parseDuration(std::string_view text,
+                                      Duration longest = std::chrono::hours(1000));
 
 /// Parses a decimal number with up to nine fractional digits as billionths. Integer arithmetic
 /// gives the same result on every platform.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/common/base/config_scanner.h"
+#include "engine/common/base/text_file.h"
 
 namespace swimscope::base {
 
@@ -124,7 +125,11 @@ Error makeKeyError(const Phrase& reason, bool mayBeUnencoded) {
 }  // namespace
 
 Result<std::vector<Bytes>> parseKeys(std::string_view text) {
-    const std::string plain = withoutByteOrderMark(text);
+    const Result<std::string> decoded = decodeText(text);
+    if (!decoded) {
+        return decoded.error();
+    }
+    const std::string& plain = *decoded;
     Tokens tokens;
     std::vector<std::string> encrypt;
     appendEncryptValues(plain, /*depth=*/3, encrypt);

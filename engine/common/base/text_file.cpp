@@ -1,6 +1,7 @@
 #include "engine/common/base/text_file.h"
 
 #include <algorithm>
+#include <bit>
 #include <filesystem>
 
 #include "engine/common/base/bytes.h"
@@ -49,9 +50,36 @@ Result<std::string> readFile(const std::string& path, std::size_t maxBytes) {
     return text;
 }
 
+Result<std::string> decodeText(std::string_view bytes) {
+    constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
+    const bool isBigEndian = bytes.starts_with("\xfe\xff");
+    if (!isBigEndian && !bytes.starts_with("\xff\xfe")) {
+        return std::string(bytes.substr(bytes.starts_with(kUtf8Mark) ? kUtf8Mark.size() : 0));
+    }
+    const Error invalid{phrase("Invalid text: expected UTF-16 after its byte order mark")};
+    if (bytes.size() % 2 != 0) {
+        return invalid;
+    }
+    std::u16string units;
+    for (std::size_t i = 2; i < bytes.size(); i += 2) {
+        const auto unit = static_cast<char16_t>(readBigEndian(asBytes(bytes.substr(i, 2))));
+        units += isBigEndian ? unit : std::byteswap(unit);
+    }
+    try {
+        // Unlike iconv(), this conversion loads no module, so it also works in the static CLI.
+        return std::filesystem::path(units).string();
+    } catch (const std::filesystem::filesystem_error&) {
+        return invalid;
+    }
+}
+
 Result<std::string> readTextFile(const std::string& path, std::size_t maxBytes) {
-    auto text = readFile(path, maxBytes);
-    if (text && !isText(*text)) {
+    const auto bytes = readFile(path, maxBytes);
+    if (!bytes) {
+        return bytes.error();
+    }
+    auto text = decodeText(*bytes);
+    if (!text || !isText(*text)) {
         return Error{phrase("{0} is not a text file", path)};
     }
     return text;

@@ -17,28 +17,30 @@ public:
         return isFound;
     }
     void require(bool condition) { m_isValid = m_isValid && condition; }
+    std::string_view rest() const { return m_rest; }
     bool isComplete() const { return m_isValid && m_rest.empty(); }
 
     std::chrono::sys_days readDate() {
-        const std::chrono::year year(readNumber(4, 2199));
+        const std::chrono::year year(readNumber(4, 9999));
         require(skip("-"));
         const std::chrono::year_month month = year / readNumber(2, 12);
         require(skip("-"));
         const std::chrono::year_month_day date = month / readNumber(2, 31);
-        require(date.ok() && year >= std::chrono::year(1970));
+        require(date.ok());
         return m_isValid ? std::chrono::sys_days(date) : std::chrono::sys_days();
     }
 
-    std::chrono::milliseconds readTimeOfDay() {
-        std::chrono::milliseconds time = std::chrono::hours(readNumber(2, 23));
+    /// Seconds are optional. Digits below a nanosecond are ignored.
+    std::chrono::nanoseconds readTimeOfDay() {
+        std::chrono::nanoseconds time = std::chrono::hours(readNumber(2, 23));
         require(skip(":"));
         time += std::chrono::minutes(readNumber(2, 59));
         if (skip(":")) {
             time += std::chrono::seconds(readNumber(2, 59));
             if (skip(".")) {
                 require(hasDigit());
-                for (int scale = 100; hasDigit(); scale /= 10) {
-                    time += std::chrono::milliseconds(scale * readNumber(1, 9));
+                for (int scale = 100'000'000; hasDigit(); scale /= 10) {
+                    time += std::chrono::nanoseconds(scale * readNumber(1, 9));
                 }
             }
         }

@@ -11,6 +11,7 @@
 #include "engine/common/logging/log.h"
 #include "engine/common/platform/terminal.h"
 #include "engine/programs/options/cli_wording.h"
+#include "engine/programs/options/text_wrap.h"
 #include "engine/programs/options/usage_error.h"
 
 namespace swimscope::options {
@@ -200,15 +201,7 @@ std::string wrapHelp(const std::string& help, std::size_t width) {
         // The description of an option continues in its own column.
         const std::size_t gap = line.rfind("  ", width / 2);
         const std::size_t indent = gap == std::string::npos ? 0 : gap + 2;
-        while (line.size() > width) {
-            const std::size_t space = line.rfind(' ', width);
-            if (space == std::string::npos || space <= indent) {
-                break;
-            }
-            wrapped += line.substr(0, space) + "\n";
-            line = std::string(indent, ' ') + line.substr(space + 1);
-        }
-        wrapped += line + "\n";
+        wrapped += wrapLine(line, width, indent) + "\n";
     }
     return wrapped;
 }

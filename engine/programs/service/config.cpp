@@ -309,9 +309,13 @@ base::Result<Config> parseConfig(std::string_view text, const std::string& path,
 }
 
 base::Result<Config> loadConfig(const std::string& path) {
-    const auto text = base::readFile(path, kMaxConfigBytes);
+    const auto bytes = base::readFile(path, kMaxConfigBytes);
+    if (!bytes) {
+        return bytes.error();
+    }
+    const auto text = base::decodeText(*bytes);
     if (!text) {
-        return text.error();
+        return base::Error{base::phrase("Cannot read {0}: {1}", path, text.error().phrase())};
     }
     return parseConfig(*text, path, ConfigDefaults::fromEnvironment());
 }

@@ -6,6 +6,7 @@
 #include <QStandardPaths>
 #include <utility>
 
+#include "engine/common/base/text_file.h"
 #include "engine/simulator/lab/lesson/lesson_reader.h"
 #include "engine/simulator/lab/limits.h"
 #include "gui/lab/picture/scene_labels.h"
@@ -32,7 +33,8 @@ LibraryLesson readLessonFile(const QFileInfo& info) {
     if (file.open(QIODevice::ReadOnly)) {
         // A saved run contains the source and must be valid UTF-8, so invalid bytes are replaced.
         const QByteArray bytes = file.read(std::min<qint64>(file.size(), lab::kMaxFileBytes));
-        entry.lesson.source = QString::fromUtf8(bytes).toStdString();
+        const std::string text = base::decodeText(bytes.toStdString()).value_or("");
+        entry.lesson.source = QString::fromStdString(text).toStdString();
     }
     if (auto lesson = lab::readLesson(entry.lesson.source)) {
         entry.lesson = *std::move(lesson);

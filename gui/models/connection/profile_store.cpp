@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "engine/common/base/redactor.h"
+#include "engine/common/base/text_file.h"
 #include "engine/common/json/json.h"
 #include "engine/monitor/session/settings/setting_table.h"
 #include "gui/models/common/engine_text.h"
@@ -153,7 +154,15 @@ QString readProfileFile(const QString& path, QByteArray& text) {
     // Limit the read instead of checking the size, because a device file has no size and may be
     // endless.
     text = file.read(kMaxFileBytes + 1);
-    return text.size() > kMaxFileBytes ? ProfileStore::tr("file is too large") : QString();
+    if (text.size() > kMaxFileBytes) {
+        return ProfileStore::tr("file is too large");
+    }
+    const base::Result<std::string> decoded = base::decodeText(text.toStdString());
+    if (!decoded) {
+        return translatePhrase(decoded.error().phrase());
+    }
+    text = QByteArray::fromStdString(*decoded);
+    return {};
 }
 
 QString writeProfileFile(const QString& path, const ClusterProfile& profile) {

@@ -1,7 +1,9 @@
 #include "gui/models/filter/filter.h"
 
-#include <array>
+#include <chrono>
 #include <utility>
+
+#include "engine/common/base/duration_parser.h"
 
 namespace swimscope::gui {
 
@@ -10,23 +12,25 @@ namespace {
 /// Maximum nesting depth, which protects against stack overflow.
 constexpr int kMaxDepth = 50;
 
-/// Parses the value of a numeric field. A duration is returned in milliseconds.
+/// Returns milliseconds. A number without a unit means seconds.
+std::optional<double> parseFilterDuration(const QString& text) {
+    const bool hasUnit = !text.isEmpty() && text.back().isLetter();
+    const std::string duration = text.toLower().toStdString() + (hasUnit ? "" : "s");
+    return base::parseDuration(duration, base::kLongestAge).transform([](base::Duration parsed) {
+        return std::chrono::duration<double, std::milli>(parsed).count();
+    });
+}
+
 std::optional<double> parseFilterNumber(QString text, FilterField::Type type) {
-    constexpr std::array<std::pair<const char*, double>, 6> kUnits{
-        {{"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}, {"d", 86400000}, {"", 1000}}};
-    double factor = 1;
     if (type == FilterField::Duration) {
-        const auto unit = std::ranges::find_if(kUnits, [&](const auto& candidate) {
-            return text.endsWith(QString::fromLatin1(candidate.first), Qt::CaseInsensitive);
-        });
-        text.chop(static_cast<qsizetype>(qstrlen(unit->first)));
-        factor = unit->second;
-    } else if (type == FilterField::Percentage && text.endsWith(u'%')) {
+        return parseFilterDuration(text);
+    }
+    if (type == FilterField::Percentage && text.endsWith(u'%')) {
         text.chop(1);
     }
     bool isNumber = false;
     const double value = text.toDouble(&isNumber);
-    return isNumber ? std::optional(value * factor) : std::nullopt;
+    return isNumber ? std::optional(value) : std::nullopt;
 }
 
 QString describeExpectedValue(const FilterField& field) {

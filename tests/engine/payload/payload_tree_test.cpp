@@ -104,6 +104,11 @@ TEST(PayloadTree, RefusesTextThatCouldSendSomethingElse) {
         {R"(msgpack([bytes(gob({}))]))", "without the types"},
         {"msgpack([\nbytes(protobuf({\"x\":1}))])", "(line 2, column 17)"},
         {R"(msgpack([time("2027-02-30T00:00:00Z")]))", "a time such as"},
+        {R"(msgpack([time("2027-01-04T09:30:00Z+01:00")]))", "a time such as"},
+        {R"(msgpack([time("2027-01-04T09:30 UTC+01:00")]))", "a time such as"},
+        {R"(msgpack([time("2027-01-04T09:30Z")]))", "a time such as"},
+        {R"(msgpack([time("2027-01-04T09:30:00+0100")]))", "a time such as"},
+        {R"(msgpack([time("2027-01-04T09:30:00")]))", "a time such as"},
         {R"(msgpack([binary("a")]))", "expected bytes"},
         {"json([base64([base64([base64([base64([base64([base64([base64([base64([base64([])])])])])]"
          ")])])])])",

@@ -2,6 +2,7 @@
 
 #include <QRegularExpression>
 #include <QSettings>
+#include <QStringEncoder>
 #include <QTemporaryDir>
 
 #include "gui/lab/picture/scene_labels.h"
@@ -296,6 +297,16 @@ private Q_SLOTS:
         m_lab->click("lessonNext");
         QVERIFY(m_lab->text("contentsSummary").startsWith("3 of "));
         QCOMPARE(m_lab->find<QPushButton>("contentsStart").text(), "Start lesson 2");
+    }
+
+    void listsALessonThatWasSavedAsUtf16() {
+        const QTemporaryDir folder;
+        QStringEncoder toUtf16(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
+        const QByteArray bytes = toUtf16(QStringLiteral("# 节点\nnodes 3\n"));
+        QCOMPARE(writeFile(folder.filePath("wide.demo"), bytes), QString());
+        const LessonLibrary library(folder.path());
+        QCOMPARE(QString::fromStdString(library.lessons().back().lesson.source),
+                 QStringLiteral("# 节点\nnodes 3\n"));
     }
 
     void savedProgressSurvivesRenumbering() {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/common/base/address.h"
+#include "engine/common/base/bytes.h"
 #include "engine/common/base/format.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/monitor/recording/timeline/incident_bands.h"
@@ -50,7 +51,7 @@ int estimateWidth(char byte) {
     if (value >= 0xe0) {
         return 12;
     }
-    if ((value & 0xc0) == 0x80) {
+    if (!base::startsCodePoint(byte)) {
         return 0;
     }
     return value >= 'A' && value <= 'Z' ? 9 : 7;

@@ -60,13 +60,17 @@ class AgentConfigReader {
 public:
     explicit AgentConfigReader(const AgentHost& host) : m_host(host) {}
 
-    base::Status add(const std::string& text) {
-        if (isSerfSnapshot(base::withoutByteOrderMark(text))) {
+    base::Status add(const std::string& bytes) {
+        const base::Result<std::string> text = base::decodeText(bytes);
+        if (!text) {
+            return text.error();
+        }
+        if (isSerfSnapshot(*text)) {
             return base::Error{base::phrase(
                 "the file is a Serf snapshot. Enter an address from one of its \"alive\" lines "
                 "instead.")};
         }
-        auto parsed = parseConfigFile(text);
+        auto parsed = parseConfigFile(*text);
         if (!parsed) {
             return base::Error{base::phrase(
                 "{0}. Correct the file, or enter the gossip address of a node instead.",

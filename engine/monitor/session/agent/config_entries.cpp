@@ -219,22 +219,21 @@ void flattenConfig(const json::Value& value, const std::string& path,
 }  // namespace
 
 base::Result<ConfigFile> parseConfigFile(std::string_view text) {
-    const std::string plain = base::withoutByteOrderMark(text);
     ConfigFile file;
-    if (startsLikeYaml(plain)) {
+    if (startsLikeYaml(text)) {
         file.syntax = ConfigSyntax::Yaml;
-        const std::string masked = maskYamlVariables(plain);
+        const std::string masked = maskYamlVariables(text);
         const auto document = YamlReader(masked).read();
         if (!document) {
             return document.error();
         }
         flattenConfig(*document, {}, file.entries);
-    } else if (const auto document = json::parse(plain, kMaxConfigDepth)) {
+    } else if (const auto document = json::parse(text, kMaxConfigDepth)) {
         file.syntax = ConfigSyntax::Json;
         flattenConfig(*document, {}, file.entries);
     } else {
         // The scanner also accepts JSON with comments or templates.
-        base::ScannedConfig scanned = base::scanConfig(plain);
+        base::ScannedConfig scanned = base::scanConfig(text);
         if (!scanned.isBalanced) {
             return base::Error{base::phrase("a bracket or a quote is missing")};
         }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "engine/common/base/format.h"
+#include "engine/common/base/shell_quote.h"
 #include "engine/common/platform/file.h"
 #include "engine/common/platform/terminal.h"
 #include "engine/monitor/session/limits.h"
@@ -89,11 +90,11 @@ std::string makeLookupScript(const Route& route) {
         R"sh(; u=$(id -u); set -- "${XDG_CACHE_HOME:-${HOME%/}/.cache}/swimscope")sh";
     folders.insert(folders.begin(), {"/tmp", "/var/tmp"});
     for (const std::string& folder : folders) {
-        assignments += " " + quoteForShell(folder) + "/.swimscope-$u";
+        assignments += " " + base::posixQuote(folder) + "/.swimscope-$u";
     }
     assignments += "; allows() { case $1 in ''";
     for (const std::string& folder : route.forbiddenFolders) {
-        assignments += "|" + quoteForShell(folder.ends_with('/') ? folder : folder + "/") + "*";
+        assignments += "|" + base::posixQuote(folder.ends_with('/') ? folder : folder + "/") + "*";
     }
     assignments += ") return 1;; esac; }";
     if (!route.pod.empty() && !route.isDedicated) {
@@ -131,14 +132,6 @@ std::filesystem::path findStaticProgram(const std::string& architecture) {
 }
 
 }  // namespace
-
-std::string quoteForShell(std::string_view text) {
-    std::string word = "'";
-    for (const char c : text) {
-        word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    }
-    return word + "'";
-}
 
 base::Status startShell(platform::ChildProcess& process, const std::string& script,
                         const std::vector<std::string>& environment) {

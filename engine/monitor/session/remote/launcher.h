@@ -31,8 +31,6 @@ struct Route {
     bool isDedicated = false;
 };
 
-/// Returns `text` as one word of a POSIX shell command.
-std::string quoteForShell(std::string_view text);
 /// Runs `script` with /bin/sh. `environment` is SessionContext::askpassEnvironment.
 base::Status startShell(platform::ChildProcess& process, const std::string& script,
                         const std::vector<std::string>& environment);

@@ -176,14 +176,7 @@ struct DurationFormat {
     Type type = Type::Text;
 
     bool parse(const std::string& text, base::Duration& value) const {
-        // A history can be longer than the 1,000 hours that parseDuration() accepts.
-        constexpr IntegerFormat kHours{.minimum = 0, .maximum = 100'000};
-        std::uint32_t hours = 0;
-        if (text.ends_with('h') && kHours.parse(text.substr(0, text.size() - 1), hours)) {
-            value = std::chrono::hours(hours);
-            return true;
-        }
-        const auto duration = base::parseDuration(text);
+        const auto duration = base::parseDuration(text, base::kLongestAge);
         value = duration.value_or(value);
         return duration.has_value();
     }

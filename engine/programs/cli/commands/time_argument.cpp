@@ -20,7 +20,7 @@ base::WallTime fromLocalTime(base::WallTime local) {
 
 std::optional<TimeArgument> TimeArgument::parse(const std::string& text) {
     if (text.starts_with('+') || text.starts_with('-')) {
-        const auto duration = base::parseDuration(text.substr(1));
+        const auto duration = base::parseDuration(text.substr(1), base::kLongestAge);
         if (!duration) {
             return std::nullopt;
         }
@@ -31,14 +31,17 @@ std::optional<TimeArgument> TimeArgument::parse(const std::string& text) {
     base::TimeScanner scanner(text);
     TimeArgument result{Origin::LocalMidnight, {}};
     if (text.find('-') == 4) {
-        result.offset = scanner.readDate().time_since_epoch();
+        const std::chrono::sys_days date = scanner.readDate();
+        const std::chrono::year year = std::chrono::year_month_day(date).year();
+        scanner.require(year >= std::chrono::year(1970) && year <= std::chrono::year(2199));
+        result.offset = date.time_since_epoch();
         scanner.require(scanner.skip("T") || scanner.skip(" "));
-        result.offset += scanner.readTimeOfDay();
+        result.offset += std::chrono::floor<std::chrono::milliseconds>(scanner.readTimeOfDay());
         const auto zone = scanner.readZone();
         result.origin = zone ? Origin::Epoch : Origin::LocalEpoch;
         result.offset -= zone.value_or(std::chrono::minutes(0));
     } else {
-        result.offset = scanner.readTimeOfDay();
+        result.offset = std::chrono::floor<std::chrono::milliseconds>(scanner.readTimeOfDay());
     }
     return scanner.isComplete() ? std::optional(result) : std::nullopt;
 }

@@ -14,7 +14,7 @@
 #include "engine/programs/cli/output/poll_results.h"
 #include "engine/programs/cli/output/poll_text.h"
 #include "engine/programs/cli/output/status_json.h"
-#include "engine/programs/cli/output/text_wrap.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -176,7 +176,7 @@ std::string FeedPrinter::format(const events::FeedRecord& record) {
     if (const auto* message = record.as<events::MessageRecord>()) {
         return formatMessageText(*message, record.wallTime);
     }
-    return wrapText(formatText(record), m_options.style.width);
+    return options::wrapText(formatText(record), m_options.style.width);
 }
 
 std::string FeedPrinter::finish() {
@@ -296,7 +296,7 @@ std::string FeedPrinter::formatMessageText(const events::MessageRecord& message,
     }
     const bool wasPending = m_pendingMessages.erase(message.id) > 0;
     if (message.isUpdate && !wasPending) {
-        return wrapText(messageUpdateText(message, time), m_options.style.width);
+        return options::wrapText(messageUpdateText(message, time), m_options.style.width);
     }
     if (m_options.hasConsole && message.hasFailed() && message.counts.total() <= 1) {
         // The command's result has the same error.
@@ -315,7 +315,7 @@ std::string FeedPrinter::formatStatus(const events::StatusUpdate& update) {
         if (m_options.startsWithReport) {
             text += formatStatusChange(*before, *m_status, m_now, m_options.style);
         }
-        return wrapText(text, m_options.style.width);
+        return options::wrapText(text, m_options.style.width);
     }
     if (m_areVerdictsDue || !update.changes.empty()) {
         m_areVerdictsDue = false;
@@ -331,7 +331,7 @@ std::string FeedPrinter::formatRoundEnd() {
     if (m_options.json) {
         return formatUpdatedVerdicts();
     }
-    return wrapText(m_findings.summarize(*m_status, m_now), m_options.style.width);
+    return options::wrapText(m_findings.summarize(*m_status, m_now), m_options.style.width);
 }
 
 std::string FeedPrinter::formatUpdatedVerdicts() {

@@ -13,7 +13,7 @@
 #include "engine/programs/cli/output/feed_text.h"
 #include "engine/programs/cli/output/poll_text.h"
 #include "engine/programs/cli/output/status_text.h"
-#include "engine/programs/cli/output/text_wrap.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -269,7 +269,7 @@ std::string messageText(const events::MessageRecord& message, base::WallTime tim
     }
     // The payload must remain exact, so its line is not wrapped.
     return formatLogLine(time, message.isOutgoing() ? "send" : "message", text) +
-           wrapText(formatMessageEvidence(message, showAll), style.width);
+           options::wrapText(formatMessageEvidence(message, showAll), style.width);
 }
 
 std::string messageUpdateText(const events::MessageRecord& message, base::WallTime time) {

@@ -11,7 +11,7 @@
 #include "engine/programs/cli/output/poll_text.h"
 #include "engine/programs/cli/output/state_output.h"
 #include "engine/programs/cli/output/status_json.h"
-#include "engine/programs/cli/output/text_wrap.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -131,14 +131,14 @@ std::string PollReport::reportDiagnosis(const diagnosis::EndpointDiagnosis& resu
     if (result.cause) {
         m_explainedCauses.insert(*result.cause);
     }
-    return wrapText(diagnosisText(result, m_style), m_style.width);
+    return options::wrapText(diagnosisText(result, m_style), m_style.width);
 }
 
 std::string PollReport::formatText() const {
     if (m_options.subcommand == PollSubcommand::Doctor) {
         return {};
     }
-    std::string text = wrapText(reportText(), m_style.width);
+    std::string text = options::wrapText(reportText(), m_style.width);
     if (m_options.interval && !text.empty()) {
         return base::formatTime(m_now.wall, base::TimeStyle::Millisecond) + "\n" + text + "\n";
     }

@@ -84,7 +84,7 @@ std::vector<std::string> formatWholeStates(const std::vector<const diagnosis::St
             // The cut must not split a UTF-8 sequence.
             const auto start =
                 std::find_if(text.begin() + static_cast<std::ptrdiff_t>(shared - kContextBytes),
-                             text.end(), [](char c) { return (c & 0xc0) != 0x80; });
+                             text.end(), base::startsCodePoint);
             text = "(equal beginning omitted) …" + std::string(start, text.end());
         }
         text = base::truncateText(text, kMaxPrintedStateBytes);

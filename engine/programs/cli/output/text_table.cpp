@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "engine/programs/cli/output/text_wrap.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -23,22 +23,10 @@ struct TableColumn {
 };
 
 std::string elide(const std::string& text, std::size_t width) {
-    if (displayWidth(text) <= width) {
+    if (options::displayWidth(text) <= width) {
         return text;
     }
-    // The ellipsis replaces the code point in the last column.
-    std::size_t column = 0;
-    auto end = text.begin();
-    for (; end != text.end(); ++end) {
-        if (!startsCodePoint(*end)) {
-            continue;
-        }
-        ++column;
-        if (column == width) {
-            break;
-        }
-    }
-    return std::string(text.begin(), end) + "…";
+    return std::string(options::takeColumns(text, std::max<std::size_t>(width, 1) - 1)) + "…";
 }
 
 std::vector<TableColumn> measureColumns(const std::vector<TableRow>& rows, std::size_t maxWidth) {
@@ -46,7 +34,8 @@ std::vector<TableColumn> measureColumns(const std::vector<TableRow>& rows, std::
     for (std::size_t i = 0; i < rows.front().size(); ++i) {
         TableColumn& column = columns.emplace_back(TableColumn{i});
         for (const TableRow& row : rows) {
-            column.width = std::max(column.width, std::min(displayWidth(row[i].text), maxWidth));
+            column.width =
+                std::max(column.width, std::min(options::displayWidth(row[i].text), maxWidth));
             const bool isHeader = &row == &rows.front();
             if (!isHeader && !row[i].text.empty()) {
                 column.isEmpty = false;
@@ -102,7 +91,7 @@ std::string formatTable(const std::vector<TableRow>& rows, const TextStyle& styl
         for (const TableColumn& column : columns) {
             const TableCell& cell = row[column.index];
             const std::string shown = style.width == 0 ? cell.text : elide(cell.text, column.width);
-            const std::size_t width = displayWidth(shown);
+            const std::size_t width = options::displayWidth(shown);
             line += style.colored(shown, &row == &rows.front() ? Color::Bold : cell.color);
             line.append(std::max(column.width, width) - width + kColumnGap, ' ');
         }

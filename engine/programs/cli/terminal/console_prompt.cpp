@@ -8,8 +8,8 @@
 #include "engine/common/base/text_list.h"
 #include "engine/common/logging/log.h"
 #include "engine/common/platform/terminal.h"
-#include "engine/programs/cli/output/text_wrap.h"
 #include "engine/programs/cli/terminal/console.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -215,7 +215,7 @@ void ConsolePrompt::complete() {
     } else if (prefix.size() > wordLength && prefix != L"\"") {
         editor().replace(wordLength, prefix);
     } else {
-        print(wrapText(formatCompletions(found.candidates), width()));
+        print(options::wrapText(formatCompletions(found.candidates), width()));
     }
 }
 

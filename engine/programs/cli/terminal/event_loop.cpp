@@ -10,8 +10,8 @@
 #include "engine/common/platform/terminal.h"
 #include "engine/common/platform/terminal_control.h"
 #include "engine/programs/cli/output/feed_json.h"
-#include "engine/programs/cli/output/text_wrap.h"
 #include "engine/programs/cli/terminal/console.h"
+#include "engine/programs/options/text_wrap.h"
 
 namespace swimscope::cli {
 
@@ -123,7 +123,7 @@ void EventLoop::setInputPaused(bool paused) {
 
 void EventLoop::ask(const std::string& details, const std::string& question,
                     std::function<void(bool)> onAnswer) {
-    const std::string text = wrapText(details, platform::terminalWidth(m_stdio.errors));
+    const std::string text = options::wrapText(details, platform::terminalWidth(m_stdio.errors));
     const std::string label = question + " [y/N] ";
     if (m_prompt) {
         m_prompt->print(text);
@@ -315,7 +315,7 @@ void EventLoop::printConsoleHelp() {
 }
 
 void EventLoop::printWrapped(std::string_view text) {
-    print(wrapText(text, platform::terminalWidth(m_stdio.output)));
+    print(options::wrapText(text, platform::terminalWidth(m_stdio.output)));
 }
 
 }  // namespace swimscope::cli

@@ -294,13 +294,8 @@ std::string convertLoneCarriageReturns(std::string_view text) {
     return converted;
 }
 
-std::string_view skipByteOrderMark(std::string_view text) {
-    constexpr std::string_view kMark = "\xef\xbb\xbf";
-    return text.starts_with(kMark) ? text.substr(kMark.size()) : text;
-}
-
 base::Result<Lesson> readLesson(std::string_view text, const sim::ScriptOverrides& overrides) {
-    const std::string lines = convertLoneCarriageReturns(skipByteOrderMark(text));
+    const std::string lines = convertLoneCarriageReturns(text);
     if (!hasStatement(lines)) {
         return base::Error{sim::addLinePrefix(
             1, base::phrase("the script is empty: expected a statement such as \"nodes 5\""))};

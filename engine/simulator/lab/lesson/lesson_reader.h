@@ -21,7 +21,4 @@ base::Result<Lesson> readRecordedLesson(std::string_view text,
 /// Returns `text` with a line feed for each carriage return that none follows.
 std::string convertLoneCarriageReturns(std::string_view text);
 
-/// Returns `text` without the UTF-8 byte order mark that Windows editors add to a file.
-std::string_view skipByteOrderMark(std::string_view text);
-
 }  // namespace swimscope::lab

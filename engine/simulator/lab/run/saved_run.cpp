@@ -171,11 +171,10 @@ std::string writeRun(const Run& run) {
 }
 
 bool isSavedRun(std::string_view text) {
-    return skipByteOrderMark(text).starts_with(kRunPrefix);
+    return text.starts_with(kRunPrefix);
 }
 
 base::Result<SavedRun> readRun(std::string_view text) {
-    text = skipByteOrderMark(text);
     // Swimscope writes line feeds, so only an editor can have replaced all of them.
     const std::string lines =
         text.contains('\n') ? std::string(text) : convertLoneCarriageReturns(text);

@@ -17,6 +17,8 @@ TEST(DurationParser, ParsesDurations) {
     EXPECT_EQ(parseDuration("0.1ms"), 100us);
     EXPECT_EQ(parseDuration("5m"), 5min);
     EXPECT_EQ(parseDuration("2h"), 2h);
+    EXPECT_EQ(parseDuration("1.5d"), 36h);
+    EXPECT_EQ(parseDuration("60d", kLongestAge), 1440h);
     EXPECT_EQ(parseDuration("0"), 0s);
     for (const char* wrong : {"", "s", "5", "-1s", "1 s", "1.2.3s", "9999999h", "abc", "1e3s"}) {
         EXPECT_FALSE(parseDuration(wrong)) << wrong;

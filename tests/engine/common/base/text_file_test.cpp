@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/common/base/bytes.h"
+
 namespace swimscope::base {
 namespace {
 
@@ -27,6 +29,23 @@ TEST(TextFile, ReadsWholeFile) {
     const std::string text = "title grün\r\n\tnodes 3\n" + std::string(70'000, 'x');
     EXPECT_EQ(*readTextFile(TempFile(text).path, text.size()), text);
     EXPECT_EQ(*readTextFile(TempFile("").path, 0), "");
+}
+
+TEST(TextFile, AByteOrderMarkSelectsTheEncoding) {
+    using namespace std::string_view_literals;
+    for (const std::string_view bytes :
+         {"\xef\xbb\xbfn/北😀\r\n"sv, "\xff\xfen\0/\0\x17\x53\x3d\xd8\0\xde\r\0\n\0"sv,
+          "\xfe\xff\0n\0/\x53\x17\xd8\x3d\xde\0\0\r\0\n"sv}) {
+        EXPECT_EQ(readTextFile(TempFile(bytes).path, 100).value_or("error"), "n/北😀\r\n");
+    }
+}
+
+TEST(TextFile, RejectsInvalidUtf16) {
+    using namespace std::string_view_literals;
+    for (const std::string_view bytes :
+         {"\xff\xfen"sv, "\xff\xfe\x3d\xd8n\0"sv, "\xff\xfen\0\x3d\xd8"sv}) {
+        EXPECT_FALSE(decodeText(bytes)) << toHex(asBytes(bytes));
+    }
 }
 
 TEST(TextFile, RejectsNonTextWithReason) {

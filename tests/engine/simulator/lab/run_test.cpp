@@ -106,15 +106,6 @@ TEST(LabRun, RandomRunsReplayFromTheirFiles) {
     }
 }
 
-TEST(LabRun, ReadsFilesWithAByteOrderMark) {
-    const std::string mark = "\xef\xbb\xbf";
-    const Lesson lesson = mustReadLesson(mark + std::string(kSmallLab));
-    EXPECT_EQ(lesson.source, kSmallLab);
-    const std::string file = mark + writeRun(lab::Run(lesson, Protocol::Swim));
-    EXPECT_TRUE(isSavedRun(file));
-    EXPECT_TRUE(readRun(file));
-}
-
 TEST(LabRun, ReplaysTheRunsOfEarlierReleases) {
     for (const char* path : {SWIMSCOPE_VECTORS "/lab_0.3.0.run", SWIMSCOPE_VECTORS "/lab_0.4.0.run",
                              SWIMSCOPE_VECTORS "/lab_0.6.0.run"}) {
@@ -174,7 +165,7 @@ TEST(LabRun, ALessonAndItsRunHaveTheSameMeaningWithAnyLineEnds) {
 }
 
 TEST(LabRun, RefusesAScriptWithoutAStatement) {
-    for (const char* text : {"", "\xef\xbb\xbf", " \r\n\t\n", "# nodes 5\n"}) {
+    for (const char* text : {"", " \r\n\t\n", "# nodes 5\n"}) {
         const auto lesson = readLesson(text);
         ASSERT_FALSE(lesson) << text;
         EXPECT_TRUE(lesson.error().english().starts_with("line 1: the script is empty"));

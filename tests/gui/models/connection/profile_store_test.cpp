@@ -3,6 +3,7 @@
 #include <QFile>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QStringEncoder>
 #include <QTemporaryDir>
 
 #include "tests/gui/support/test_program.h"
@@ -137,6 +138,19 @@ private Q_SLOTS:
         QCOMPARE(store.find(id)->name, QStringLiteral("prod-eu 2"));
         QCOMPARE(store.find(id)->settings.seeds, profile.settings.seeds);
         QVERIFY(!store.exportFile(id, path("no/such/place.json")).isEmpty());
+    }
+
+    void importsAFileThatWasSavedAsUtf16() {
+        ProfileStore store(path("profiles"));
+        ClusterProfile profile = makeFullProfile();
+        profile.name = "北京";
+        QCOMPARE(store.save(profile), QString());
+        QCOMPARE(store.exportFile(profile.id, path("out.json")), QString());
+        QStringEncoder toUtf16(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
+        write(path("out.json"), toUtf16(QString::fromUtf8(read(path("out.json")))));
+        QString id;
+        QCOMPARE(store.importFile(path("out.json"), id), QString());
+        QCOMPARE(store.find(id)->name, QStringLiteral("北京 2"));
     }
 
     void takesARaftUrlOnlyFromTheUser() {

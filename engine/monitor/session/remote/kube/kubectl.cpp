@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/common/base/format.h"
+#include "engine/common/base/shell_quote.h"
 #include "engine/common/platform/terminal.h"
 #include "engine/monitor/session/remote/launcher.h"
 #include "engine/monitor/session/remote/output_reader.h"
@@ -17,13 +18,13 @@ Kubectl::~Kubectl() = default;
 std::string Kubectl::formatCommand(const std::vector<std::string>& arguments) const {
     std::string command = "kubectl";
     if (!context.empty()) {
-        command += " --context=" + quoteForShell(context);
+        command += " --context=" + base::posixQuote(context);
     }
     if (!namespaceName.empty()) {
-        command += " --namespace=" + quoteForShell(namespaceName);
+        command += " --namespace=" + base::posixQuote(namespaceName);
     }
     for (const std::string& argument : arguments) {
-        command += " " + quoteForShell(argument);
+        command += " " + base::posixQuote(argument);
     }
     return command;
 }

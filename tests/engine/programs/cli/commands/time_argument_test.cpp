@@ -59,6 +59,10 @@ TEST_F(TimeArguments, OffsetCountsFromTheStartOrTheEnd) {
     EXPECT_EQ(resolve("-1.5h"), "2026-03-29T10:30:00.000Z");
 }
 
+TEST_F(TimeArguments, AnOffsetCanSpanALongHistory) {
+    EXPECT_EQ(TimeArgument::parse("-60d").value().offset, -std::chrono::days(60));
+}
+
 TEST_F(TimeArguments, OtherTextIsInvalid) {
     for (const char* text : {"", "90s", "+", "+90", "24:00", "12:60", "12:00:00.", "12:00Z", "1:5",
                              "2026-02-30T12:00", "2026-01-31", "9999-01-31T12:00", "12:00 x"}) {

@@ -1,8 +1,13 @@
-#include "engine/programs/cli/output/text_wrap.h"
+#include "engine/programs/options/text_wrap.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <optional>
 
-namespace swimscope::cli {
+#include "engine/common/base/bytes.h"
+#include "engine/common/platform/terminal_control.h"
+
+namespace swimscope::options {
 
 namespace {
 
@@ -30,8 +35,50 @@ std::size_t findBreak(std::string_view line, std::size_t start) {
     return std::min(line.find(' ', start), line.size());
 }
 
-std::string wrapLine(std::string_view line, std::size_t width) {
-    const std::size_t indent = findHangingIndent(line);
+struct MeasuredText {
+    std::size_t bytes = 0;
+    std::size_t columns = 0;
+};
+
+/// Measures the longest prefix of `text` that takes at most `maxColumns`.
+MeasuredText measure(std::string_view text, std::size_t maxColumns) {
+    // Loading the locale takes longer than measuring a line of ASCII.
+    std::optional<platform::Utf8Locale> locale;
+    MeasuredText taken;
+    while (taken.bytes < text.size()) {
+        const std::string_view rest = text.substr(taken.bytes);
+        std::size_t length = base::utf8SequenceLength(base::asBytes(rest));
+        std::size_t columns = 1;
+        if (rest.starts_with('\x1b')) {
+            length = std::min(rest.find('m'), rest.size() - 1) + 1;
+            columns = 0;
+        } else if (length > 1) {
+            if (!locale) {
+                locale.emplace();
+            }
+            const char32_t code = base::decodeCodePoint(base::asBytes(rest.substr(0, length)));
+            columns = platform::characterWidth(static_cast<wchar_t>(code));
+        }
+        if (taken.columns + columns > maxColumns) {
+            break;
+        }
+        taken.bytes += std::max<std::size_t>(length, 1);
+        taken.columns += columns;
+    }
+    return taken;
+}
+
+}  // namespace
+
+std::size_t displayWidth(std::string_view text) {
+    return measure(text, SIZE_MAX).columns;
+}
+
+std::string_view takeColumns(std::string_view text, std::size_t width) {
+    return text.substr(0, measure(text, width).bytes);
+}
+
+std::string wrapLine(std::string_view line, std::size_t width, std::size_t indent) {
     std::string text;
     std::size_t column = 0;
     for (std::size_t end = 0; line.find_first_not_of(' ', end) != line.npos;) {
@@ -50,31 +97,17 @@ std::string wrapLine(std::string_view line, std::size_t width) {
     return text;
 }
 
-}  // namespace
-
-std::size_t displayWidth(std::string_view text) {
-    std::size_t width = 0;
-    bool isInColor = false;
-    for (const char c : text) {
-        if (isInColor || c == '\x1b') {
-            isInColor = c != 'm';
-        } else if (startsCodePoint(c)) {
-            ++width;
-        }
-    }
-    return width;
-}
-
 std::string wrapText(std::string_view text, std::size_t width) {
     if (width == 0) {
         return std::string(text);
     }
     std::string wrapped;
     for (std::size_t end = text.find('\n'); end != text.npos; end = text.find('\n')) {
-        wrapped += wrapLine(text.substr(0, end), width) + "\n";
+        const std::string_view line = text.substr(0, end);
+        wrapped += wrapLine(line, width, findHangingIndent(line)) + "\n";
         text.remove_prefix(end + 1);
     }
-    return wrapped + wrapLine(text, width);
+    return wrapped + wrapLine(text, width, findHangingIndent(text));
 }
 
-}  // namespace swimscope::cli
+}  // namespace swimscope::options
