@@ -59,7 +59,9 @@ VALUE_HEADERS = {"engine/node/swim/member.h", "engine/node/swim/event.h", "engin
                "engine/monitor/recording/timeline/state_periods.h",
                "engine/monitor/recording/timeline/wall_time_scale.h",
                "engine/monitor/recording/recording_settings.h", "engine/monitor/session/settings/live_settings.h",
-               "engine/monitor/session/settings/setting_table.h", "engine/monitor/session/agent/agent_description.h"}
+               "engine/monitor/session/settings/setting_table.h",
+               "engine/monitor/session/settings/setting_values.h",
+               "engine/monitor/session/agent/agent_description.h"}
 STATEFUL_HEADERS = {"engine/monitor/events/feed_queue.h", "engine/monitor/diagnosis/analyzer.h",
                     "engine/monitor/diagnosis/rules/solver.h"}
 

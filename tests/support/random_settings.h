@@ -5,6 +5,7 @@
 
 #include "engine/common/base/random.h"
 #include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_values.h"
 
 namespace swimscope::test {
 

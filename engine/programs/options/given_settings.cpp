@@ -1,6 +1,7 @@
 #include "engine/programs/options/given_settings.h"
 
 #include "engine/monitor/session/settings/key_sources.h"
+#include "engine/monitor/session/settings/setting_values.h"
 
 namespace swimscope::options {
 

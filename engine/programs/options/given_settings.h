@@ -4,6 +4,7 @@
 
 #include "engine/monitor/session/agent/agent_description.h"
 #include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_values.h"
 #include "engine/programs/options/parsed.h"
 
 namespace swimscope::options {

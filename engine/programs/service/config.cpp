@@ -20,6 +20,7 @@
 #include "engine/common/base/text_list.h"
 #include "engine/monitor/recording/store/history_folder.h"
 #include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_values.h"
 #include "engine/monitor/session/settings/settings.h"
 #include "engine/programs/service/limits.h"
 

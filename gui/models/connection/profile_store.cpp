@@ -14,6 +14,7 @@
 #include "engine/common/base/text_file.h"
 #include "engine/common/json/json.h"
 #include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_values.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/storage/files.h"

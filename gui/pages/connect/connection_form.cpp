@@ -16,6 +16,7 @@
 
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/agent/agent_description.h"
+#include "engine/monitor/session/settings/setting_values.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/pages/connect/connection_fields.h"

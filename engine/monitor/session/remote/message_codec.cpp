@@ -8,7 +8,7 @@
 #include "engine/monitor/capture/limits.h"
 #include "engine/monitor/recording/codec/limits.h"
 #include "engine/monitor/recording/codec/text_codec.h"
-#include "engine/monitor/session/settings/setting_table.h"
+#include "engine/monitor/session/settings/setting_values.h"
 #include "remote.pb.h"
 
 // These macros map the field `field` of the message `pb` to `value.member`, as those of the

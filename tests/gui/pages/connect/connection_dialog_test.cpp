@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 #include <QToolButton>
 
+#include "engine/monitor/session/settings/setting_values.h"
 #include "gui/models/connection/key_store.h"
 #include "gui/models/storage/files.h"
 #include "gui/pages/connect/mode_selector.h"
