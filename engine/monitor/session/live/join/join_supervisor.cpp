@@ -6,7 +6,6 @@
 #include "engine/common/base/check.h"
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
-#include "engine/monitor/poller/doctor/version_ranges.h"
 #include "engine/monitor/session/limits.h"
 #include "engine/monitor/session/live/join/key_change.h"
 
@@ -22,16 +21,6 @@ swim::CommandResult makeResult(bool ok, base::LocalizedText text) {
     return {/*id=*/0, /*final=*/true, ok, std::move(text), {}};
 }
 
-std::vector<std::string> uniteSeeds(std::vector<std::string> seeds,
-                                    const std::vector<std::string>& more) {
-    for (const std::string& seed : more) {
-        if (std::ranges::count(seeds, seed) == 0) {
-            seeds.push_back(seed);
-        }
-    }
-    return seeds;
-}
-
 /// Returns the sender of an ack or a reverse probe, and an empty string for other inputs.
 std::string_view findProbedNode(const JoinInput& input) {
     if (const auto* ping = std::get_if<poller::PingCompleted>(&input)) {
@@ -39,16 +28,6 @@ std::string_view findProbedNode(const JoinInput& input) {
     }
     const auto* probe = std::get_if<poller::ReverseProbeReceived>(&input);
     return probe ? probe->node : std::string_view();
-}
-
-/// Returns the seed with this address as the user has entered it, or else the address.
-std::string formatSeed(const std::vector<std::string>& seeds, const base::Endpoint& address) {
-    for (const std::string& seed : seeds) {
-        if (containsAddress({seed}, address)) {
-            return seed;
-        }
-    }
-    return address.toString();
 }
 
 base::Phrase describeForeignSeed(const base::Endpoint& seed) {
@@ -70,13 +49,13 @@ JoinSupervisor::JoinSupervisor(CurrentSettings& settings, Environment& environme
                                JoinCrashDetector& crashes,
                                const std::shared_ptr<KnownNodes>& sessionMembers)
     : m_settings(settings),
-      m_environment(environment),
       m_monitor(monitor),
       m_outbox(outbox),
       m_crashes(crashes),
-      m_sessionMembers(sessionMembers),
-      m_candidateMembers(std::make_shared<KnownNodes>(*sessionMembers)),
-      m_address(m_config, environment) {}
+      m_checks(environment, monitor, m_inbox, m_diagnoser),
+      m_address(m_config, environment),
+      m_target(settings, m_peers, sessionMembers),
+      m_runner(settings, environment, monitor, outbox, m_inbox, *this) {}
 
 // The phase
 
@@ -86,14 +65,8 @@ const JoinSupervisor::Result* JoinSupervisor::result() const {
 }
 
 bool JoinSupervisor::checkInvariants() const {
-    if (m_node) {
-        if (isInPhase<AwaitingConsent>() || !m_silence) {
-            return false;
-        }
-    } else if (isInPhase<Member>() || m_silence || m_trial) {
-        return false;
-    }
-    return !(isLeaving() && m_refused);
+    const bool contradictsPhase = node() ? isInPhase<AwaitingConsent>() : isInPhase<Member>();
+    return !contradictsPhase && !(isLeaving() && m_refused);
 }
 
 bool JoinSupervisor::isLeaving() const {
@@ -112,7 +85,7 @@ void JoinSupervisor::setExcluded(bool isExcluded) {
 }
 
 void JoinSupervisor::awaitConsent(const events::JoinPlan& plan) {
-    if (m_node) {
+    if (node()) {
         // A peer could still contact the node of an earlier dial, and so join it without consent.
         stopNode();
     }
@@ -139,10 +112,9 @@ void JoinSupervisor::endFault(base::Instant now) {
     if (!hasFault()) {
         return;
     }
-    if (m_node) {
+    if (node()) {
         m_phase = Member{};
-        m_node->resume(now);
-        m_silence.emplace(now, *m_node, m_monitor);
+        m_runner.resume();
         reportState();
     } else {
         restart(now);
@@ -151,18 +123,18 @@ void JoinSupervisor::endFault(base::Instant now) {
 }
 
 bool JoinSupervisor::isNodePermanent() const {
-    const NodeSetup& setup = m_node->setup();
-    return m_acceptsAnyPeer ||
+    const NodeSetup& setup = node()->setup();
+    return m_target.acceptsAnyPeer() ||
            (setup.role != app_protocols::ClusterRole::None && !setup.isInProgramCluster);
 }
 
 // The sequences
 
 io::Task<> JoinSupervisor::runAttempt() {
-    const std::vector<std::string> seeds = listSeeds();
+    const std::vector<std::string> seeds = m_target.listSeeds();
     if (seeds.empty()) {
         stopNode();
-        m_acceptsAnyPeer = true;
+        m_target.setAcceptsAnyPeer(true);
         const PlannedJoin planned =
             planJoin(m_config, {.hasSuspectedCrash = m_crashes.hasSuspectedCrash()});
         if (planned.plan.needsConsent()) {
@@ -172,16 +144,16 @@ io::Task<> JoinSupervisor::runAttempt() {
         }
         co_return;
     }
-    if (!m_request.seeds.empty() && !m_peers.hadPeers()) {
+    if (!request().seeds.empty() && !m_peers.hadPeers()) {
         // The session's earlier seeds must not stand in for those that the command has named.
-        co_await m_checks.awaitAnySeed(m_request.seeds);
+        co_await m_checks.awaitAnySeed(request().seeds);
     }
     base::Duration backoff = kSeedBackoffMin;
     while (!isInPhase<Ended>()) {
         SeedSelector selector({.name = m_config.settings.name,
                                .seeds = seeds,
-                               .formerMembers = formerMembers(),
-                               .isFirstJoin = m_sessionMembers->isEmpty(),
+                               .formerMembers = m_target.formerMembers(),
+                               .isFirstJoin = m_target.sessionMembers().isEmpty(),
                                .comparesSeeds = !m_peers.hadPeers()});
         co_await m_checks.findSeed(selector, m_peers.lastKnown());
         if (selector.isClusterReplaced()) {
@@ -203,18 +175,17 @@ io::Task<> JoinSupervisor::runAttempt() {
                 continue;
             }
             const bool isOtherCluster = planned->plan.hasRisk(JoinRiskKind::OtherCluster);
-            const KnownNodes members = isOtherCluster ? selector.listBestNodes() : *formerMembers();
+            const KnownNodes members =
+                isOtherCluster ? selector.listBestNodes() : *m_target.formerMembers();
             if (!provideNode(*planned, members)) {
                 co_return;
             }
-            const std::vector targets = listDialTargets(selector);
+            const std::vector targets = m_target.listDialTargets(selector);
             co_await dialAndReport(targets);
         }
         if (hasPeers()) {
-            if (m_monitor.poller().isAddressOf(m_request.seeds, selector.best()->address)) {
-                m_settings.addJoinSeeds(m_request.seeds);
-            }
-            m_request = {};
+            m_target.completeRequest(
+                m_monitor.poller().isAddressOf(request().seeds, selector.best()->address));
             co_return;
         }
         co_await m_inbox.wait(backoff);
@@ -226,8 +197,8 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
     // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): must outlive the suspensions.
     const poller::MemberViewRef view = selector.best();
     const bool hasTwoClusters = selector.seedClusters().hasMultipleClusters();
-    const std::vector views = selector.listViews(hasTwoClusters || allowsMerge());
-    if (!m_node) {
+    const std::vector views = selector.listViews(hasTwoClusters || m_target.allowsMerge());
+    if (!node()) {
         m_diagnoser.cancel();
     }
     JoinFacts facts = selectAddress(selector.seeds(), views);
@@ -240,14 +211,17 @@ io::Task<std::optional<PlannedJoin>> JoinSupervisor::obtainPlan(const SeedSelect
         }
     }
 
-    facts.mergesClusters = hasTwoClusters && !allowsMerge();
-    facts.isOtherCluster = !allowsMerge() && (m_followsReplacement || selector.mayBeOtherCluster());
-    const std::optional<PlannedJoin> planned = co_await checkAndPlan(selector, views, facts);
+    facts.mergesClusters = hasTwoClusters && !m_target.allowsMerge();
+    facts.isOtherCluster =
+        !m_target.allowsMerge() && (m_target.followsReplacement() || selector.mayBeOtherCluster());
+    const std::optional<PlannedJoin> planned =
+        co_await m_assessor.checkAndPlan(selector, views, facts);
     if (!planned) {
         co_return std::nullopt;
     }
     if (planned->plan.needsConsent() && hasPeers()) {
-        m_refused = {planned->plan, JoinCommand{listDialTargets(selector), allowsMerge()}};
+        m_refused = {planned->plan,
+                     JoinCommand{m_target.listDialTargets(selector), m_target.allowsMerge()}};
         co_return std::nullopt;
     }
     if (planned->plan.needsConsent()) {
@@ -276,106 +250,22 @@ JoinFacts JoinSupervisor::selectAddress(const std::vector<std::string>& seeds,
     setup.loopbackIp = selectLoopbackIp(m_config.settings, seeds, views);
     // The cluster remains the program's while only its Swimscope nodes run.
     setup.isInProgramCluster =
-        m_sessionMembers->isApplicationCluster() || std::ranges::any_of(views, hasProgram);
+        m_target.sessionMembers().isApplicationCluster() || std::ranges::any_of(views, hasProgram);
     // A rejoin keeps its address, whichever member responds first.
     if (!m_peers.hadPeers()) {
         m_address.setCluster(*views.front());
     }
-    if (!m_node) {
+    if (!node()) {
         // Another process may have taken the port. An error recurs when the node is created.
         (void)m_address.bind(setup);
     }
     return {.loopbackIp = setup.loopbackIp, .isProgramCluster = setup.isInProgramCluster};
 }
 
-io::Task<std::optional<PlannedJoin>> JoinSupervisor::checkAndPlan(
-    const SeedSelector& selector, std::vector<poller::MemberViewRef> views, JoinFacts facts) {
-    const LiveSettings& settings = m_config.settings;
-    const poller::MemberViewRef view = views.front();
-    if (!hasPeers()) {
-        m_detectedApp = detectProduct(*view).traits().application;
-    }
-    m_notifier.reportAppMismatch(m_detectedApp);
-    facts.view = view;
-    facts.otherViews.assign(views.begin() + 1, views.end());
-    facts.ackFormat = m_facts.ackFormat;
-    facts.address = m_address.advertised();
-    facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
-
-    const bool isRejoin = !m_node && m_peers.hadPeers();
-    const bool mayReuseName =
-        m_config.hasDefaultName || settings.acceptedRisks.contains(JoinRiskKind::NameReuse);
-    for (const poller::MemberViewRef& each : views) {
-        if (!isRejoin && !mayReuseName && !facts.nameRisk) {
-            facts.nameRisk = co_await m_checks.checkSerfName(settings.name, each);
-        }
-    }
-
-    // UDP is checked before the consent, so that the user is asked about all risks at once.
-    const bool samplesAck =
-        !usesSerfProtocol(settings.app) && isUnknownProgram(*view, settings.name);
-    const bool isUdpWaived =
-        settings.app != "auto" || settings.acceptedRisks.contains(JoinRiskKind::InboundUdp);
-    const bool checksInbound =
-        !isUdpWaived && !hasPeers() && poller::supportsReverseProbes(view->rows);
-    co_await m_checks.checkUdp(facts, samplesAck, checksInbound);
-    if (hasPeers()) {
-        facts.fixedSetup = m_node->setup();
-    } else {
-        m_facts = facts;
-    }
-    const PlannedJoin planned = planJoin(m_config, facts);
-
-    // A check that has timed out proves nothing if the seed has stopped.
-    const bool isConfirmed = co_await m_checks.confirmSeed(selector, planned.plan);
-    if (!isConfirmed) {
-        co_return std::nullopt;
-    }
-    co_return planned;
-}
-
-io::Task<swim::CommandResult> JoinSupervisor::dial(std::vector<std::string> seeds,
-                                                   bool allowsMerge) {
-    if (!hasPeers() && !isProgramKnown() && m_triedValues != m_node->exposedValues()) {
-        m_trial.emplace(now(), *m_node);
-        const std::vector first(1, seeds.front());
-        const std::uint32_t incarnation = m_node->node().timerSnapshot().incarnation;
-        swim::CommandResult result = co_await pushPull(first, allowsMerge);
-        if (result.ok && m_node->node().timerSnapshot().incarnation != incarnation) {
-            // The node has refuted the entry of an earlier session, but cannot gossip that yet.
-            result = co_await pushPull(first, allowsMerge);
-        }
-        if (!hasPeers()) {
-            m_trial.reset();
-            co_return result;
-        }
-        const base::Instant deadline = now() + kJoinCrashWindow;
-        while (seeds.size() > 1 && m_trial && now() < deadline) {
-            co_await m_inbox.receive<poller::MemberViewRef>(deadline);
-        }
-        if (seeds.size() == 1 || m_trial) {
-            co_return result;
-        }
-    }
-    const swim::CommandResult result = co_await pushPull(seeds, allowsMerge);
-    co_return result;
-}
-
-io::Task<swim::CommandResult> JoinSupervisor::pushPull(std::vector<std::string> seeds,
-                                                       bool allowsMerge) {
-    const swim::CommandId id = ++m_lastDialId;
-    m_node->submit(now(), id, swim::Join{std::move(seeds), allowsMerge});
-    for (;;) {
-        auto result = co_await m_inbox.receive<swim::CommandResult>(base::Instant::max());
-        if (result->id == id) {
-            co_return *result;
-        }
-    }
-}
-
 io::Task<> JoinSupervisor::dialAndReport(std::vector<std::string> targets) {
     setExcluded(false);
-    const swim::CommandResult dialed = co_await dial(targets, allowsMerge());
+    const swim::CommandResult dialed =
+        co_await m_runner.dial(targets, m_target.allowsMerge(), m_assessor.isProgramKnown());
     if (!dialed.ok) {
         m_diagnoser.diagnose(targets, dialed.text.phrase());
     } else if (!hasPeers()) {
@@ -394,9 +284,9 @@ io::Task<> JoinSupervisor::runRedial(std::vector<std::string> targets) {
 
 io::Task<> JoinSupervisor::runSeedRecheck() {
     co_await m_inbox.wait(kClusterReplacedTime);
-    const std::vector<std::string> seeds = listSeeds();
+    const std::vector<std::string> seeds = m_target.listSeeds();
     const auto polled = co_await m_checks.pollSeeds(seeds);
-    const ClusterFilter& filter = m_node->filter();
+    const ClusterFilter& filter = node()->filter();
     const auto isElsewhere = [&](const auto& view) { return filter.isApplicationElsewhere(*view); };
     const auto isForeign = [&](const auto& view) { return filter.isForeign(*view); };
     if (!polled || !std::ranges::all_of(*polled, isElsewhere)) {
@@ -404,11 +294,11 @@ io::Task<> JoinSupervisor::runSeedRecheck() {
     }
     if (m_config.settings.allowMerge || !std::ranges::all_of(*polled, isForeign)) {
         setExcluded(true);
-    } else if (!m_acceptsAnyPeer) {
+    } else if (!m_target.acceptsAnyPeer()) {
         ClusterReplaced replaced;
         replaced.members.add(
             selectIdentifyingNodes(listPeers(*polled->front(), m_config.settings.name)));
-        co_await leaveGracefully(*m_node, m_peers, m_inbox, /*isRefused=*/false);
+        co_await leaveGracefully(*node(), m_peers, m_inbox, /*isRefused=*/false);
         m_phase = Ended{std::move(replaced)};
     }
 }
@@ -427,7 +317,7 @@ base::Result<std::vector<poller::MemberViewRef>> JoinSupervisor::selectNewCluste
     const std::shared_ptr<KnownNodes>& members) const {
     const std::string& name = m_config.settings.name;
     const ClusterFilter knownClusters(name, ClusterFilter::Admission::NewNodes, members);
-    const ClusterFilter& filter = hasPeers() ? m_node->filter() : knownClusters;
+    const ClusterFilter& filter = hasPeers() ? node()->filter() : knownClusters;
     std::vector<poller::MemberViewRef> clusters;
     for (const poller::MemberViewRef& view : polled) {
         if (const auto namesake = findNamesake(*view)) {
@@ -452,7 +342,7 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
     }
     const JoinFacts facts = selectAddress(command.seeds, *polled);
     const bool wasAlone = !hasPeers();
-    const auto members = std::make_shared<KnownNodes>(*m_sessionMembers);
+    const auto members = std::make_shared<KnownNodes>(m_target.sessionMembers());
     const auto selected = selectNewClusters(command, *polled, members);
     if (!selected) {
         co_return makeResult(false, selected.error().text);
@@ -463,7 +353,8 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
         SeedSelector selector(
             {.name = m_config.settings.name, .seeds = command.seeds, .formerMembers = members});
         selector.handleView(clusters.front(), /*isSeed=*/true, m_monitor.status());
-        const std::optional<PlannedJoin> planned = co_await checkAndPlan(selector, clusters, facts);
+        const std::optional<PlannedJoin> planned =
+            co_await m_assessor.checkAndPlan(selector, clusters, facts);
         if (!planned) {
             co_return makeResult(
                 false, base::phrase("Cannot join through {0}: the node has stopped or left",
@@ -489,7 +380,8 @@ io::Task<swim::CommandResult> JoinSupervisor::joinThrough(const JoinCommand& com
          clusters.empty() || command.allowMerge ? *polled : clusters) {
         targets.push_back(formatSeed(command.seeds, view->address));
     }
-    const swim::CommandResult dialed = co_await dial(targets, command.allowMerge);
+    const swim::CommandResult dialed =
+        co_await m_runner.dial(targets, command.allowMerge, m_assessor.isProgramKnown());
     if (dialed.ok) {
         m_settings.addJoinSeeds(command.seeds);
         m_diagnoser.reset();
@@ -501,14 +393,14 @@ io::Task<> JoinSupervisor::runLeave() {
     const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
     LeaveProgress leave{makeResult(
         true, base::phrase("No leave message was sent because the local node had no peers."))};
-    if (m_node && !std::get<Leaving>(m_phase).hasJoined) {
+    if (node() && !std::get<Leaving>(m_phase).hasJoined) {
         // A seed may be adding the node right now.
         co_await m_inbox.receive<swim::PushPullDone>(now() + kSeedPollValidity);
     }
-    if (m_node) {
+    if (node()) {
         // The leave message replaces the queued alive message, and means nothing to a stranger.
-        m_trial.reset();
-        leave = co_await leaveGracefully(*m_node, m_peers, m_inbox, isRefused);
+        m_runner.cancelTrial();
+        leave = co_await leaveGracefully(*node(), m_peers, m_inbox, isRefused);
     }
     if (leave.isAcked) {
         // The polled lists keep the node alive until their next poll, which may not succeed.
@@ -525,7 +417,7 @@ io::Task<> JoinSupervisor::runLeave() {
         endLeave(makeResult(true, text), base::phrase("Session ended without joining a cluster."));
         co_return;
     }
-    const bool needsAck = m_node ? wasSent : m_peers.hasRespondingPeer(*formerMembers());
+    const bool needsAck = node() ? wasSent : m_peers.hasRespondingPeer(*m_target.formerMembers());
     if (!leave.isAcked && !m_address.isOnline()) {
         result.ok = false;
         result.text = base::phrase(
@@ -536,7 +428,7 @@ io::Task<> JoinSupervisor::runLeave() {
         result.text = base::phrase(
             "No peer acknowledged the leave message. Peers may mark the local node as dead.");
     }
-    const bool hasLeft = result.ok && m_node;
+    const bool hasLeft = result.ok && node();
     endLeave(result, hasLeft ? base::phrase("Left the cluster.") : result.text);
 }
 
@@ -547,47 +439,16 @@ void JoinSupervisor::endLeave(swim::CommandResult result, base::LocalizedText su
 
 // The node
 
-std::shared_ptr<ClusterFilter> JoinSupervisor::makeFilter(const NodeSetup& setup) const {
-    using Admission = ClusterFilter::Admission;
-    Admission admission = setup.isInProgramCluster ? Admission::MembersOnly : Admission::NewNodes;
-    if (m_acceptsAnyPeer) {
-        admission = Admission::AnyPeer;
-    }
-    return std::make_shared<ClusterFilter>(
-        setup.name, admission, m_sessionMembers,
-        [this](const base::IpAddress& ip) { return m_address.isOwnIp(ip); });
-}
-
-base::Result<std::unique_ptr<LocalNode>> JoinSupervisor::makeNode(const NodeSetup& setup) {
-    auto transport = m_address.bind(setup);
-    if (!transport) {
-        return transport.error();
-    }
-    LocalNode::Listener& listener = *this;
-    auto node = std::make_unique<LocalNode>(m_settings, m_environment, m_monitor, m_outbox,
-                                            listener, setup, makeFilter(setup));
-    const base::Status status =
-        node->create(*std::move(transport), m_address.advertised(), m_previousNode.incarnation);
-    if (!status) {
-        return status.error();
-    }
-    return node;
-}
-
 bool JoinSupervisor::provideNode(const PlannedJoin& planned, const KnownNodes& members) {
     if (!hasPeers()) {
-        *m_sessionMembers = members;
-        m_candidateMembers.reset();
-        // The cluster is now the session's, and the consent does not extend to its successor.
-        m_followsReplacement = false;
-        m_facts.isOtherCluster = false;
-        m_settings.withdrawConsent({JoinRiskKind::OtherCluster});
+        m_assessor.acceptCluster();
+        m_target.settle(members);
     }
-    if (!m_node || (!hasPeers() && m_node->exposedValues() != planned.exposedValues())) {
+    if (!node() || (!hasPeers() && node()->exposedValues() != planned.exposedValues())) {
         stopNode();
         if (planned.setup.isInProgramCluster) {
             // The session may have begun with a cluster of its own.
-            m_acceptsAnyPeer = m_config.settings.allowMerge;
+            m_target.setAcceptsAnyPeer(m_config.settings.allowMerge);
         }
         if (!startNode(planned.setup)) {
             return false;
@@ -601,38 +462,28 @@ bool JoinSupervisor::startNode(const NodeSetup& setup) {
     if (setup.name != m_config.settings.name) {
         m_settings.setName(setup.name, m_config.hasDefaultName);
         const base::Phrase& reason =
-            diagnosis::knownProducts().find(m_detectedApp).traits().join.lastNameReason;
+            diagnosis::knownProducts().find(detectedApp()).traits().join.lastNameReason;
         if (!reason.empty()) {
             m_outbox.notify(NoticeSeverity::Info,
                             base::phrase("Joining as {0}, because {1}.", setup.name, reason));
         }
     }
-    auto node = makeNode(setup);
-    if (!node) {
-        m_phase = Ended{Failed{node.error().phrase()}};
+    auto created = m_runner.makeNode(setup, m_address, m_target.makeFilter(setup, m_address));
+    if (!created) {
+        m_phase = Ended{Failed{created.error().phrase()}};
         return false;
     }
-    m_node = *std::move(node);
-    m_silence.emplace(now(), *m_node, m_monitor);
-    m_notifier.reportNodeIdentity(m_node->describe());
-    if (listSeeds().empty() && m_acceptsAnyPeer) {
+    m_runner.adopt(*std::move(created));
+    m_notifier.reportNodeIdentity(node()->describe());
+    if (m_target.listSeeds().empty() && m_target.acceptsAnyPeer()) {
         markJoined();
     }
-    m_node->start(now());
+    node()->start(now());
     return true;
 }
 
 void JoinSupervisor::stopNode() {
-    if (m_node) {
-        m_previousNode.incarnation = m_node->node().timerSnapshot().incarnation;
-        // A node that has had no peer has not continued the previous clocks.
-        m_node->protocol().advanceLamportTimes(m_previousNode.lamportTimes);
-        m_previousNode.lamportTimes = m_node->protocol().lamportTimes();
-        m_node->stop(now());
-    }
-    m_trial.reset();
-    m_silence.reset();
-    m_node.reset();
+    m_runner.stop();
     m_peers.handleNodeStop();
     if (isInPhase<Leaving>()) {
         m_phase = Leaving{};
@@ -647,28 +498,26 @@ base::Status JoinSupervisor::prepare() {
     NodeSetup setup = makeDefaultSetup(m_config.settings);
     setup.loopbackIp = selectLoopbackIp(m_config.settings, m_config.settings.seeds, {});
     // This node never starts, so it neither sends nor receives.
-    const auto node = makeNode(setup);
-    if (!node) {
-        return node.error();
+    const auto created = m_runner.makeNode(setup, m_address, m_target.makeFilter(setup, m_address));
+    if (!created) {
+        return created.error();
     }
-    m_notifier.setPreparedIdentity((*node)->describe());
+    m_notifier.setPreparedIdentity((*created)->describe());
     return {};
 }
 
 void JoinSupervisor::expectMembers(const KnownNodes& members) {
-    if (formerMembers()->isEmpty()) {
-        *formerMembers() = members;
+    if (m_target.formerMembers()->isEmpty()) {
+        *m_target.formerMembers() = members;
     }
 }
 
 void JoinSupervisor::start(base::Instant now, JoinCommand request, bool followsReplacement) {
     m_inbox.setTime(now);
-    m_followsReplacement = followsReplacement;
-    m_request = std::move(request);
-    m_acceptsAnyPeer = listSeeds().empty() || m_config.settings.allowMerge;
-    if (!listSeeds().empty()) {
+    m_target.begin(std::move(request), followsReplacement);
+    if (!m_target.listSeeds().empty()) {
         m_notifier.reportIdentity();
-        m_peers.addResponding(*formerMembers());
+        m_peers.addResponding(*m_target.formerMembers());
     }
     restart(now);
 }
@@ -676,7 +525,7 @@ void JoinSupervisor::start(base::Instant now, JoinCommand request, bool followsR
 void JoinSupervisor::stop(base::Instant now) {
     m_inbox.setTime(now);
     cancelTask();
-    if (!m_node && m_peers.hadPeers()) {
+    if (!node() && m_peers.hadPeers()) {
         // Undoes the input of restart().
         m_monitor.detachLocalNode(now);
     }
@@ -701,11 +550,7 @@ void JoinSupervisor::join(base::Instant now, swim::CommandId id, JoinCommand com
     cancelTask();
     m_refused.reset();
     discardPendingPlan();
-    if (!m_request.seeds.empty()) {
-        // The command replaces an earlier one, which may have led to another cluster.
-        m_request = {};
-        m_candidateMembers = std::make_shared<KnownNodes>(*m_sessionMembers);
-    }
+    m_target.discardRequest();
     m_taskCommand = id;
     m_task = runJoinCommand(std::move(command));
 }
@@ -716,7 +561,7 @@ void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
         return;
     }
     // A seed may have moved to another cluster, so its list is compared with those of its peers.
-    m_peers.addResponding(*formerMembers());
+    m_peers.addResponding(*m_target.formerMembers());
     restart(now);
     m_outbox.reply(id, true, base::phrase("Joining the cluster"));
 }
@@ -724,20 +569,21 @@ void JoinSupervisor::acceptPlan(base::Instant now, swim::CommandId id) {
 void JoinSupervisor::editMetadata(base::Instant now, swim::CommandId id, const MetadataEdit& edit) {
     m_inbox.setTime(now);
     m_monitor.analyzer().evaluateIfChanged(now);
-    auto edited = planMetadataEdit(m_config, currentFacts(), edit);
+    auto edited = planMetadataEdit(m_config, m_assessor.currentFacts(), edit);
     if (!edited) {
         m_outbox.fail(id, edited.error());
         return;
     }
     m_settings.setPayloadsAndConsent(*std::move(edited));
-    if (m_node) {
-        m_node->announceMetadata(now, id, /*overTcp=*/isUdpBlocked());
-        m_crashes.watchEdit(now, m_node->node(), m_node->exposedValues(), isProgramKnown());
+    if (node()) {
+        node()->announceMetadata(now, id, /*overTcp=*/isUdpBlocked());
+        m_crashes.watchEdit(now, node()->node(), node()->exposedValues(),
+                            m_assessor.isProgramKnown());
     } else {
         m_outbox.reply(id, true, base::phrase("The local node will join with this change"));
     }
     if (auto* awaiting = std::get_if<AwaitingConsent>(&m_phase)) {
-        awaiting->plan = planJoin(m_config, currentFacts()).plan;
+        awaiting->plan = planJoin(m_config, m_assessor.currentFacts()).plan;
         if (awaiting->plan.needsConsent()) {
             reportState();
         } else {
@@ -766,8 +612,8 @@ base::Status JoinSupervisor::setFault(base::Instant now, SetFaultCommand::Fault 
         endFault(now);
         return {};
     }
-    const bool isMember = m_node && (isInPhase<Member>() || hasFault());
-    if (!isMember || m_node->setup().role == app_protocols::ClusterRole::None) {
+    const bool isMember = node() && (isInPhase<Member>() || hasFault());
+    if (!isMember || node()->setup().role == app_protocols::ClusterRole::None) {
         return base::Error{base::phrase(
             "Cannot cause a fault: the local node is not a running member of a Swimscope cluster")};
     }
@@ -777,7 +623,7 @@ base::Status JoinSupervisor::setFault(base::Instant now, SetFaultCommand::Fault 
         stop(now);
     } else {
         cancelTask();
-        m_node->freeze();
+        node()->freeze();
     }
     m_phase = Faulted{};
     reportState();
@@ -786,7 +632,7 @@ base::Status JoinSupervisor::setFault(base::Instant now, SetFaultCommand::Fault 
 
 void JoinSupervisor::leave(base::Instant now, swim::CommandId id) {
     m_inbox.setTime(now);
-    if (hasFault() && !m_node) {
+    if (hasFault() && !node()) {
         const base::Phrase text =
             base::phrase("No leave message was sent because the local node had crashed.");
         m_taskCommand = id;
@@ -826,7 +672,7 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
         return;
     }
     if (const auto* view = std::get_if<poller::MemberViewRef>(&input)) {
-        if (m_node && m_node->isOwnView(**view)) {
+        if (node() && node()->isOwnView(**view)) {
             return;
         }
         handleView(*view);
@@ -846,26 +692,20 @@ void JoinSupervisor::handleInput(base::Instant now, JoinInput input) {
 }
 
 void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
-    if (!m_node || isLeaving() || m_node->node().hasLeft()) {
+    if (!node() || isLeaving() || node()->node().hasLeft()) {
         return;
     }
-    m_silence->handlePoll(now());
-    const bool matches = m_node->filter().handleView(*view);
-    if (matches && m_trial && m_trial->isPassedBy(*view)) {
-        m_trial.reset();
-        m_triedValues = m_node->exposedValues();
-    }
-    if (matches && m_detectedApp.empty()) {
-        m_detectedApp = detectProduct(*view).traits().application;
+    m_runner.silence().handlePoll(now());
+    const bool matches = node()->filter().handleView(*view);
+    if (matches) {
+        m_runner.handleView(*view);
+        m_assessor.handleView(view);
     }
     const bool isMember = isInPhase<Member>() && hasPeers() && !isExcluded();
     const bool isIdleMember = isMember && !m_task.isPending();
-    const bool isSeed = m_monitor.poller().isAddressOf(listSeeds(), view->address);
-    if (isIdleMember && isSeed && m_node->filter().isApplicationElsewhere(*view)) {
+    const bool isSeed = m_monitor.poller().isAddressOf(m_target.listSeeds(), view->address);
+    if (isIdleMember && isSeed && node()->filter().isApplicationElsewhere(*view)) {
         m_task = runSeedRecheck();
-    }
-    if (matches && hasLiveProgramNode(*view, m_config.settings.name)) {
-        m_facts.view = view;
     }
     const bool isMergeSeed = m_config.settings.allowMerge && isSeed;
     if (!isInPhase<Member>() || (!matches && !isMergeSeed)) {
@@ -873,28 +713,29 @@ void JoinSupervisor::handleView(const poller::MemberViewRef& view) {
     }
     const bool isNameTaken = m_connection.state().listedBy == 0 && findNamesake(*view);
     // A new attempt would repeat a failed trial with the next member.
-    const bool isSeparated = !m_trial && m_peers.isSeparatedFrom(m_node->node(), *view);
+    const bool isSeparated =
+        !m_runner.isOnTrial() && m_peers.isSeparatedFrom(node()->node(), *view);
     if (isSeparated || (isNameTaken && !isNodePermanent())) {
         setExcluded(true);
     }
     if (isExcluded() && isNodePermanent() && !m_task.isPending()) {
         std::vector<std::string> targets;
         if (matches) {
-            targets.push_back(formatSeed(listSeeds(), view->address));
+            targets.push_back(formatSeed(m_target.listSeeds(), view->address));
         }
-        redial(view, allowsMerge() ? uniteSeeds(targets, listSeeds()) : targets);
-    } else if (matches && !isExcluded() && !m_trial) {
-        m_peers.announceIfUnlisted(now(), *m_node, *view);
+        redial(view, m_target.allowsMerge() ? uniteSeeds(targets, m_target.listSeeds()) : targets);
+    } else if (matches && !isExcluded() && !m_runner.isOnTrial()) {
+        m_peers.announceIfUnlisted(now(), *node(), *view);
     }
 }
 
 void JoinSupervisor::redial(const poller::MemberViewRef& view, std::vector<std::string> targets) {
-    JoinFacts facts = currentFacts();
+    JoinFacts facts = m_assessor.currentFacts();
     facts.view = view;
     const events::JoinPlan plan = planJoin(m_config, facts).plan;
     // The peers of a node without seeds have joined that node by their own configuration.
-    if (plan.needsConsent() && !listSeeds().empty()) {
-        m_refused = {plan, JoinCommand{std::move(targets), allowsMerge()}};
+    if (plan.needsConsent() && !m_target.listSeeds().empty()) {
+        m_refused = {plan, JoinCommand{std::move(targets), m_target.allowsMerge()}};
     } else {
         m_task = runRedial(std::move(targets));
     }
@@ -910,16 +751,12 @@ void JoinSupervisor::handleNodeEvent(base::Instant now, const swim::Event& event
         m_inbox.post(*result);
     } else if (const auto* exchange = std::get_if<swim::PushPullDone>(&event)) {
         if (exchange->initiated && exchange->join) {
-            m_crashes.watchJoin(now, exchange->peer, m_node->exposedValues(), isProgramKnown());
-            if (m_trial) {
-                m_trial->handleJoin(now);
-            }
+            m_crashes.watchJoin(now, exchange->peer, node()->exposedValues(),
+                                m_assessor.isProgramKnown());
         }
-        if (m_node->hasPeers()) {
-            // A list has matched. Another Serf cluster would adopt these clocks from the first
-            // request, and then drop its own events as too old.
-            m_node->protocol().advanceLamportTimes(m_previousNode.lamportTimes);
-            m_peers.updateLastKnown(m_node->node());
+        m_runner.handlePushPull(*exchange);
+        if (hasPeers()) {
+            m_peers.updateLastKnown(node()->node());
         }
         m_inbox.post(*exchange);
     }
@@ -948,14 +785,14 @@ void JoinSupervisor::handleResume(base::Instant now) {
 void JoinSupervisor::tick(base::Instant now) {
     m_inbox.setTime(now);
     base::check(checkInvariants());
-    if (m_node) {
-        m_node->tick(now);
+    if (node()) {
+        node()->tick(now);
     }
     const JoinStateInputs inputs = reportState();
-    if (!m_node || !(isInPhase<Connecting>() || isInPhase<Member>())) {
+    if (!node() || !(isInPhase<Connecting>() || isInPhase<Member>())) {
         return;
     }
-    if (m_node->node().hasLeft()) {
+    if (node()->node().hasLeft()) {
         // A command may have canceled runSeedRecheck() during its leave.
         if (!m_task.isPending()) {
             restart(now);
@@ -976,10 +813,10 @@ void JoinSupervisor::tick(base::Instant now) {
     if (m_crashes.takeToleratedFailure()) {
         m_peers.assumeListed(now);
     }
-    if (!m_trial && m_peers.detectRemoval(now, m_node->filter())) {
+    if (!m_runner.isOnTrial() && m_peers.detectRemoval(now, node()->filter())) {
         setExcluded(true);
     }
-    const bool isIsolated = m_silence->probeAndCheckIsolation(now, inputs);
+    const bool isIsolated = m_runner.silence().probeAndCheckIsolation(now, inputs);
     if (isNodePermanent() || !isInPhase<Member>()) {
         return;
     }
@@ -989,22 +826,22 @@ void JoinSupervisor::tick(base::Instant now) {
             base::phrase("No traffic received from any peer. Stopping the local node so "
                          "that it does not spread false suspicions when it rejoins."));
     }
-    if (isIsolated || isExcluded() || !m_node->hasPeers()) {
+    if (isIsolated || isExcluded() || !node()->hasPeers()) {
         restart(now);
     }
 }
 
 void JoinSupervisor::expire(base::Instant now) {
     m_inbox.setTime(now);
-    if (m_node) {
-        m_node->publishView(now);
+    if (node()) {
+        node()->publishView(now);
     }
     m_inbox.resume();
 }
 
 std::optional<base::Instant> JoinSupervisor::deadline() const {
     const auto task = m_inbox.deadline();
-    const auto view = m_node ? m_node->deadline() : std::nullopt;
+    const auto view = node() ? node()->deadline() : std::nullopt;
     if (task && view) {
         return std::min(task, view);
     }
@@ -1021,27 +858,6 @@ const events::JoinPlan* JoinSupervisor::pendingPlan() const {
     return awaiting ? &awaiting->plan : nullptr;
 }
 
-JoinFacts JoinSupervisor::currentFacts() const {
-    JoinFacts facts = m_facts;
-    facts.hasSuspectedCrash = m_crashes.hasSuspectedCrash();
-    if (m_node) {
-        facts.fixedSetup = m_node->setup();
-    }
-    if (!facts.view && hasPeers()) {
-        // The peers have joined the local node, and none has been polled yet.
-        const diagnosis::ViewMatrix& views = m_monitor.status().matrix;
-        if (const auto own = views.findObserver(m_config.settings.name)) {
-            facts.view = views.view(*own);
-        }
-    }
-    return facts;
-}
-
-bool JoinSupervisor::isProgramKnown() const {
-    const JoinFacts facts = currentFacts();
-    return facts.view && !planJoin(m_config, facts).plan.hasProgramRisk();
-}
-
 std::vector<std::string> JoinSupervisor::listRecentPeers() const {
     std::vector<std::string> peers =
         m_peers.hadPeers() ? m_peers.lastKnown() : m_config.context.formerPeers;
@@ -1051,13 +867,14 @@ std::vector<std::string> JoinSupervisor::listRecentPeers() const {
 
 bool JoinSupervisor::hasCluster() const {
     // A cluster that refuses the poller may have restarted with encryption.
-    const bool awaitsCluster = m_facts.view && !listSeeds().empty() && !m_diagnoser.refusal();
+    const bool awaitsCluster =
+        m_assessor.hasClusterResponded() && !m_target.listSeeds().empty() && !m_diagnoser.refusal();
     return hasPeers() || awaitsCluster;
 }
 
 bool JoinSupervisor::isUdpBlocked() const {
     if (hasPeers()) {
-        return m_silence->isUdpBlocked();
+        return m_runner.silence().isUdpBlocked();
     }
     return pendingPlan() && pendingPlan()->hasRisk(JoinRiskKind::InboundUdp);
 }
@@ -1071,34 +888,9 @@ std::optional<base::Endpoint> JoinSupervisor::findNamesake(const poller::MemberV
     return entry->identity->address();
 }
 
-std::shared_ptr<KnownNodes> JoinSupervisor::formerMembers() const {
-    return m_candidateMembers ? m_candidateMembers : m_sessionMembers;
-}
-
-std::vector<std::string> JoinSupervisor::listSeeds() const {
-    return uniteSeeds(m_request.seeds, m_config.settings.seeds);
-}
-
-std::vector<std::string> JoinSupervisor::listDialTargets(const SeedSelector& selector) const {
-    std::vector<std::string> targets;
-    for (const poller::MemberViewRef& view : selector.listViews(allowsMerge())) {
-        targets.push_back(formatSeed(selector.seeds(), view->address));
-    }
-    // memberlist dials every seed, although one without a poll may belong to another cluster.
-    return m_config.settings.allowMerge ? uniteSeeds(targets, selector.seeds()) : targets;
-}
-
-bool JoinSupervisor::allowsMerge() const {
-    const LiveSettings& settings = m_config.settings;
-    // The consent to a merge applies to the first join only.
-    const bool isAccepted =
-        settings.acceptedRisks.contains(JoinRiskKind::Merge) && !m_peers.hadPeers();
-    return settings.allowMerge || m_request.allowMerge || isAccepted;
-}
-
 JoinStateInputs JoinSupervisor::reportState() {
-    JoinStateInputs inputs = m_peers.update(m_node ? &m_node->node() : nullptr);
-    if (m_trial) {
+    JoinStateInputs inputs = m_peers.update(node() ? &node()->node() : nullptr);
+    if (m_runner.isOnTrial()) {
         // Only a list that passes the trial completes the join.
         inputs.listedBy = 0;
     }
@@ -1107,8 +899,8 @@ JoinStateInputs JoinSupervisor::reportState() {
     if (const auto* left = std::get_if<Left>(result())) {
         inputs.leaveSummary = left->summary.phrase();
     }
-    inputs.isFounder = listSeeds().empty();
-    inputs.hasLostApplication = m_node && m_node->filter().hasLostApplication();
+    inputs.isFounder = m_target.listSeeds().empty();
+    inputs.hasLostApplication = node() && node()->filter().hasLostApplication();
     inputs.checkingInbound = m_checks.isCheckingInbound();
     inputs.refusal = m_diagnoser.refusal();
     if (const events::JoinPlan* plan = pendingPlan()) {
@@ -1118,9 +910,9 @@ JoinStateInputs JoinSupervisor::reportState() {
     if (auto state = m_connection.update(now(), inputs)) {
         m_outbox.report(*std::move(state));
     }
-    if (m_node && !isLeaving()) {
+    if (node() && !isLeaving()) {
         const bool isRefused = m_connection.state().kind == ConnectionKind::Refused;
-        m_node->setAdmitted(now(), !isRefused && !hasFault());
+        node()->setAdmitted(now(), !isRefused && !hasFault());
     }
     return inputs;
 }

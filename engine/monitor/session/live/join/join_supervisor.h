@@ -8,19 +8,21 @@
 
 #include "engine/monitor/session/live/join/edit_planner.h"
 #include "engine/monitor/session/live/join/graceful_leave.h"
+#include "engine/monitor/session/live/join/join_assessor.h"
 #include "engine/monitor/session/live/join/join_checks.h"
 #include "engine/monitor/session/live/join/join_crash_detector.h"
 #include "engine/monitor/session/live/join/join_notifier.h"
-#include "engine/monitor/session/live/join/join_trial.h"
-#include "engine/monitor/session/live/join/local_node.h"
+#include "engine/monitor/session/live/join/join_target.h"
+#include "engine/monitor/session/live/join/node_runner.h"
 #include "engine/monitor/session/live/join/peer_tracker.h"
-#include "engine/monitor/session/live/join/silence_detector.h"
 
 namespace swimscope::session {
 
 base::Phrase describeNameInUse(const std::string& name, const base::Endpoint& owner);
 
 /// Adds a local node to an observing session for as long as the session is in Join mode.
+/// JoinTarget selects the cluster, JoinAssessor collects the risks of joining it, and NodeRunner
+/// runs the node. This class calls them in each phase.
 ///
 ///     Phase            Meaning                                        Local node
 ///     Connecting       An attempt polls, checks, plans and dials.     From the first dial on
@@ -131,14 +133,14 @@ public:
     std::optional<base::Instant> deadline() const;
 
     /// Returns null until an attempt has passed the checks, and between attempts.
-    LocalNode* node() const { return m_node.get(); }
+    LocalNode* node() const { return m_runner.node(); }
     /// Returns null unless the phase is Ended.
     const Result* result() const;
-    const JoinCommand& request() const { return m_request; }
+    const JoinCommand& request() const { return m_target.request(); }
     /// Returns the plan that waits for acceptPlan(), or null.
     const events::JoinPlan* pendingPlan() const;
     /// Returns the cluster's application as a value of `--app`. Empty before the first member list.
-    const std::string& detectedApp() const { return m_detectedApp; }
+    const std::string& detectedApp() const { return m_assessor.detectedApp(); }
     /// Returns the sorted addresses of some recent peers. Until the node has had one, they are
     /// SessionContext::formerPeers.
     std::vector<std::string> listRecentPeers() const;
@@ -147,8 +149,8 @@ public:
     /// Returns true if peers respond over TCP but their UDP packets do not reach this host.
     bool isUdpBlocked() const;
 
-    /// Returns false if the node does not match the table of phases, if a node's helpers outlive
-    /// it, or if a refused command remains after leave(). Checked in each tick().
+    /// Returns false if the node does not match the table of phases, or if a refused command
+    /// remains after leave(). Checked in each tick().
     bool checkInvariants() const;
 
 private:
@@ -212,19 +214,6 @@ private:
     /// must listen in the clusters of `views`.
     JoinFacts selectAddress(const std::vector<std::string>& seeds,
                             const std::vector<poller::MemberViewRef>& views);
-    /// The check and the plan of an attempt or a command. Completes `facts`, and plans the node for
-    /// the first of `views`, with the risks of all of them. Returns nullopt if the seed of
-    /// `selector` has stopped or left during the checks.
-    io::Task<std::optional<PlannedJoin>> checkAndPlan(const SeedSelector& selector,
-                                                      std::vector<poller::MemberViewRef> views,
-                                                      JoinFacts facts);
-    /// Returns the facts for a plan of the running node, or else of the next one.
-    JoinFacts currentFacts() const;
-    bool isProgramKnown() const;
-    /// Returns the result of the node's push/pulls with `seeds`, which must not be empty. The first
-    /// join of an unknown program starts a JoinTrial with the first seed.
-    io::Task<swim::CommandResult> dial(std::vector<std::string> seeds, bool allowsMerge);
-    io::Task<swim::CommandResult> pushPull(std::vector<std::string> seeds, bool allowsMerge);
     io::Task<> dialAndReport(std::vector<std::string> targets);
     io::Task<> runRedial(std::vector<std::string> targets);
     /// Follows the seeds if all that respond after kClusterReplacedTime show the application
@@ -244,8 +233,6 @@ private:
     /// Enters Ended, and reports the result of the leave command.
     void endLeave(swim::CommandResult result, base::LocalizedText summary);
 
-    std::shared_ptr<ClusterFilter> makeFilter(const NodeSetup& setup) const;
-    base::Result<std::unique_ptr<LocalNode>> makeNode(const NodeSetup& setup);
     /// Unless the node has peers, makes `members` the session's cluster and replaces a node that
     /// does not follow the plan. Like startNode(), returns false and sets result() if no node can
     /// be created.
@@ -259,62 +246,31 @@ private:
     void redial(const poller::MemberViewRef& view, std::vector<std::string> targets);
     /// Returns the address at which `view` lists another live node with the local node's name.
     std::optional<base::Endpoint> findNamesake(const poller::MemberView& view) const;
-    /// Returns `m_candidateMembers` unless it is null, and otherwise `m_sessionMembers`.
-    std::shared_ptr<KnownNodes> formerMembers() const;
-    std::vector<std::string> listSeeds() const;
-    std::vector<std::string> listDialTargets(const SeedSelector& selector) const;
-    bool allowsMerge() const;
-    bool hasPeers() const { return m_node && m_node->hasPeers(); }
+    bool hasPeers() const { return m_runner.hasPeers(); }
     /// Reports the connection state if it has changed, and returns its inputs.
     JoinStateInputs reportState();
     base::Instant now() const { return m_inbox.now(); }
 
     CurrentSettings& m_settings;
     const SessionConfig& m_config = m_settings.config();
-    Environment& m_environment;
     ClusterMonitor& m_monitor;
     EventOutbox& m_outbox;
     JoinCrashDetector& m_crashes;
-    const std::shared_ptr<KnownNodes> m_sessionMembers;
+
     JoinInbox m_inbox;
     SeedDiagnoser m_diagnoser{m_monitor, m_outbox};
-    JoinChecks m_checks{m_environment, m_monitor, m_inbox, m_diagnoser};
-
-    // Kept between attempts.
-    bool m_acceptsAnyPeer = false;
-    /// See start(). Cleared when a plan is settled.
-    bool m_followsReplacement = false;
-    /// The command that has started Join mode, until it succeeds or another one replaces it.
-    JoinCommand m_request;
-    /// The cluster that the attempt searches for, which starts as a copy of `m_sessionMembers`. It
-    /// replaces them when a plan is settled and is null afterward, so a refused join leaves no
-    /// trace.
-    std::shared_ptr<KnownNodes> m_candidateMembers;
+    JoinChecks m_checks;
     NodeAddress m_address;
     PeerTracker m_peers{m_config.settings, m_address, m_monitor};
-    std::string m_detectedApp;
-    /// The results of the last checks, with the latest list that shows the cluster's program. Its
-    /// view is null until a cluster has responded.
-    JoinFacts m_facts;
-    /// Peers ignore a message that is not newer than those of the previous node.
-    struct {
-        std::uint32_t incarnation = 0;
-        app_protocols::LamportTimes lamportTimes;
-    } m_previousNode;
-    /// The values of the last node that has passed a JoinTrial.
-    std::optional<ExposedValues> m_triedValues;
-    std::optional<RefusedCommand> m_refused;
-    JoinStateTracker m_connection;
+    JoinTarget m_target;
     JoinNotifier m_notifier{m_config, m_address, m_outbox};
-    swim::CommandId m_lastDialId = kLeaveId;
+    JoinStateTracker m_connection;
+    NodeRunner m_runner;
+    JoinAssessor m_assessor{m_config, m_monitor, m_crashes, m_address,
+                            m_peers,  m_runner,  m_checks,  m_notifier};
 
     Phase m_phase;
-
-    // Discarded with the node.
-    std::unique_ptr<LocalNode> m_node;
-    std::optional<SilenceDetector> m_silence;
-    std::optional<JoinTrial> m_trial;
-
+    std::optional<RefusedCommand> m_refused;
     /// The command whose result the task reports with reply().
     std::optional<swim::CommandId> m_taskCommand;
     /// Declared last, because the task refers to the other members.
