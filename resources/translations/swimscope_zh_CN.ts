@@ -11075,76 +11075,12 @@
             </translation>
         </message>
         <message>
-            <source>Format and options</source>
-            <translation>格式和选项</translation>
-        </message>
-        <message>
             <source>%1 with options</source>
             <translation>%1（含选项）</translation>
         </message>
         <message>
-            <source>Payload</source>
-            <translation>载荷</translation>
-        </message>
-        <message>
-            <source>Join</source>
-            <translation>加入</translation>
-        </message>
-        <message>
-            <source>Connect…</source>
-            <translation>连接…</translation>
-        </message>
-        <message>
-            <source>Allow sending…</source>
-            <translation>允许发送…</translation>
-        </message>
-        <message>
-            <source>Payload (Enter sends)</source>
-            <translation>载荷（按 Enter 发送）</translation>
-        </message>
-        <message>
-            <source>A broadcast is sent to a few nodes. It reaches the others only if the program relays it, and can arrive several times.</source>
-            <translation>广播只发送给少数节点。仅当程序转发时，其余节点才会收到，且可能收到多次。</translation>
-        </message>
-        <message>
-            <source>The format is a guess. Right-click to decode it in another way.</source>
-            <translation>此格式是推测的。右键单击可选择其他解码方式。</translation>
-        </message>
-        <message>
-            <source>Swimscope nodes relay a broadcast that has the envelope.</source>
-            <translation>Swimscope 节点会转发带信封的广播。</translation>
-        </message>
-        <message>
-            <source>Payload (Ctrl+Enter sends)</source>
-            <translation>载荷（按 Ctrl+Enter 发送）</translation>
-        </message>
-        <message>
-            <source>Use best effort to all nodes</source>
-            <translation>改用尽力而为发给所有节点</translation>
-        </message>
-        <message>
-            <source>Needs no join. NotifyMsg cannot tell such a message from a broadcast.</source>
-            <translation>无需加入。NotifyMsg 无法区分这种消息和广播。</translation>
-        </message>
-        <message>
             <source>Options</source>
             <translation>选项</translation>
-        </message>
-        <message>
-            <source>Use them here</source>
-            <translation>在此使用</translation>
-        </message>
-        <message>
-            <source>The saved recipients (%1) were not restored, because this may be another cluster.</source>
-            <translation>未恢复已保存的接收方（%1），因为这可能是另一个集群。</translation>
-        </message>
-        <message>
-            <source>Expand the editor</source>
-            <translation>展开编辑器</translation>
-        </message>
-        <message>
-            <source>Expand the editor. Enter then adds a line, and Ctrl+Enter sends.</source>
-            <translation>展开编辑器。展开后按 Enter 换行，按 Ctrl+Enter 发送。</translation>
         </message>
     </context>
     <context>
@@ -18130,6 +18066,79 @@ links down</source>
         <message>
             <source>Both</source>
             <translation>并排</translation>
+        </message>
+    </context>
+    <context>
+        <name>ComposerForm</name>
+        <message>
+            <source>Expand the editor</source>
+            <translation>展开编辑器</translation>
+        </message>
+        <message>
+            <source>Expand the editor. Enter then adds a line, and Ctrl+Enter sends.</source>
+            <translation>展开编辑器。展开后按 Enter 换行，按 Ctrl+Enter 发送。</translation>
+        </message>
+        <message>
+            <source>Format and options</source>
+            <translation>格式和选项</translation>
+        </message>
+        <message>
+            <source>Payload (Ctrl+Enter sends)</source>
+            <translation>载荷（按 Ctrl+Enter 发送）</translation>
+        </message>
+        <message>
+            <source>Payload (Enter sends)</source>
+            <translation>载荷（按 Enter 发送）</translation>
+        </message>
+        <message>
+            <source>Payload</source>
+            <translation>载荷</translation>
+        </message>
+    </context>
+    <context>
+        <name>ComposerNote</name>
+        <message>
+            <source>Use best effort to all nodes</source>
+            <translation>改用尽力而为发给所有节点</translation>
+        </message>
+        <message>
+            <source>Needs no join. NotifyMsg cannot tell such a message from a broadcast.</source>
+            <translation>无需加入。NotifyMsg 无法区分这种消息和广播。</translation>
+        </message>
+        <message>
+            <source>Use them here</source>
+            <translation>在此使用</translation>
+        </message>
+        <message>
+            <source>The format is a guess. Right-click to decode it in another way.</source>
+            <translation>此格式是推测的。右键单击可选择其他解码方式。</translation>
+        </message>
+        <message>
+            <source>The saved recipients (%1) were not restored, because this may be another cluster.</source>
+            <translation>未恢复已保存的接收方（%1），因为这可能是另一个集群。</translation>
+        </message>
+        <message>
+            <source>Swimscope nodes relay a broadcast that has the envelope.</source>
+            <translation>Swimscope 节点会转发带信封的广播。</translation>
+        </message>
+        <message>
+            <source>A broadcast is sent to a few nodes. It reaches the others only if the program relays it, and can arrive several times.</source>
+            <translation>广播只发送给少数节点。仅当程序转发时，其余节点才会收到，且可能收到多次。</translation>
+        </message>
+    </context>
+    <context>
+        <name>SendLock</name>
+        <message>
+            <source>Connect…</source>
+            <translation>连接…</translation>
+        </message>
+        <message>
+            <source>Join</source>
+            <translation>加入</translation>
+        </message>
+        <message>
+            <source>Allow sending…</source>
+            <translation>允许发送…</translation>
         </message>
     </context>
 </TS>

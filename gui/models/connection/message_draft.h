@@ -35,6 +35,10 @@ public:
     bool failsWith(base::ErrorCode code) const;
     /// Returns why the message cannot be sent, or an empty string if it can.
     QString error() const;
+    /// Returns true if the user has entered a payload, even an invalid one, or a name.
+    bool hasInput() const {
+        return !message.payload.isEmpty() || !message.name.isEmpty() || payloadError;
+    }
     /// Returns why the message may not arrive although it can be sent, or an empty string.
     QString warning() const;
     /// Returns the size together with the limit that applies, as in "12 of 1,300 B".

@@ -9,39 +9,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/models/common/text_format.h"
+#include "gui/pages/console/composer_form.h"
+#include "gui/pages/console/composer_note.h"
 #include "gui/pages/console/delivery_box.h"
 #include "gui/pages/console/payload_editor.h"
 #include "gui/pages/console/saved_message_menu.h"
 #include "gui/pages/console/serf_fields.h"
-#include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
-namespace {
-
-/// In pixels at 100% zoom. The form wraps if less width remains for the payload.
-constexpr int kMinPayloadWidth = 160;
-
-QString labelRemedy(SendLock::Remedy remedy) {
-    switch (remedy) {
-        case SendLock::Remedy::None:
-            break;
-        case SendLock::Remedy::Connect:
-            return MessageComposer::tr("Connect…");
-        case SendLock::Remedy::Join:
-            return MessageComposer::tr("Join");
-        case SendLock::Remedy::Allow:
-            return MessageComposer::tr("Allow sending…");
-    }
-    return {};
-}
-
-bool hasDraftInput(const MessageDraft& draft) {
-    return !draft.message.payload.isEmpty() || !draft.message.name.isEmpty() || draft.payloadError;
-}
-
-}  // namespace
 
 MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     setObjectName(QStringLiteral("messageComposer"));
@@ -54,19 +30,12 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     m_editor = new PayloadEditor(this, QStringLiteral("payload"), tr("Message payload"));
     m_editor->useInlineLayout();
     m_editor->useFieldNotation();
-    makeNoteRow();
+    m_note = new ComposerNote(this);
     makeOptionsRow();
-    makeExpandButton();
-    makeSavedButton();
-    makeForm();
+    m_form =
+        new ComposerForm({m_delivery, m_recipients, m_serfFields->nameField(), m_editor}, this);
+    makeSavedMenu();
     makeSendButtons();
-    // The height of a button without text does not follow the font.
-    onWidgetEvents(*m_showOptions, {QEvent::Resize}, [this] {
-        m_expand->setFixedHeight(m_showOptions->sizeHint().height());
-        m_showSaved->setFixedHeight(m_showOptions->sizeHint().height());
-    });
-    onWidgetEvents(m_editor->textEdit(), {QEvent::Resize, QEvent::FontChange},
-                   [this] { refreshPlaceholder(); });
     m_lockReason = makeParagraph(this, QStringLiteral("composerLock"), FontRole::Body, "secondary");
     m_lockReason->setFocusPolicy(Qt::ClickFocus);
     QLayout* row = makeRowLayout(nullptr,
@@ -75,7 +44,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
                                   {m_unlock, 0, Qt::AlignBottom},
                                   {m_send, 0, Qt::AlignBottom}},
                                  {.spacing = 8});
-    makeColumnLayout(this, {m_noteRow, m_options, row}, {.margins = {12, 6, 12, 6}, .spacing = 6});
+    makeColumnLayout(this, {m_note, m_options, row}, {.margins = {12, 6, 12, 6}, .spacing = 6});
 
     for (QWidget* field : findChildren<QWidget*>()) {
         // Ctrl+Enter in the menu of saved messages must not send the draft.
@@ -90,14 +59,23 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
 
 void MessageComposer::connectFields() {
     connect(m_delivery, &QComboBox::currentIndexChanged, this, &MessageComposer::refresh);
-    for (const QPushButton* button : {m_expand, m_showOptions}) {
-        connect(button, &QPushButton::toggled, this, [this](bool isChecked) {
-            refresh();
-            if (isChecked) {
-                Q_EMIT editorOpened();
-            }
-        });
-    }
+    connect(m_form, &ComposerForm::toggled, this, [this](bool isOpened) {
+        refresh();
+        if (isOpened) {
+            Q_EMIT editorOpened();
+        }
+    });
+    connect(m_note, &ComposerNote::bestEffortChosen, this, [this] {
+        // The button is about to be hidden.
+        setFocus();
+        setDelivery(events::Delivery::BestEffort);
+        m_recipients->setRecipients({});
+    });
+    connect(m_note, &ComposerNote::withheldRecipientsChosen, this, [this] {
+        m_recipients->setEntries(m_withheldRecipients);
+        // The button is now hidden.
+        setFocus();
+    });
     connect(m_recipients, &RecipientField::changed, this, [this] {
         m_isRecipientSuggested = false;
         refresh();
@@ -108,36 +86,6 @@ void MessageComposer::connectFields() {
         m_envelopeChoice = isChecked;
         refresh();
     });
-}
-
-void MessageComposer::makeNoteRow() {
-    m_noteRow = makeWidget<QWidget>(this, QStringLiteral("composerNoteRow"));
-    m_note = makeParagraph(m_noteRow, QStringLiteral("composerNote"), FontRole::Small, "secondary");
-    // Accents on capital letters extend above the line.
-    m_note->setContentsMargins(0, 1, 0, 1);
-    m_size = makeLabel(m_noteRow, QStringLiteral("sizeMeter"), FontRole::Small, "secondary");
-    m_useBestEffort = makeButton(m_noteRow, QStringLiteral("useBestEffortButton"), "link");
-    m_useBestEffort->setFont(fontForRole(FontRole::Small));
-    m_useBestEffort->setText(tr("Use best effort to all nodes"));
-    m_useBestEffort->setToolTip(
-        tr("Needs no join. NotifyMsg cannot tell such a message from a broadcast."));
-    connect(m_useBestEffort, &QPushButton::clicked, this, [this] {
-        // The button is about to be hidden.
-        setFocus();
-        setDelivery(events::Delivery::BestEffort);
-        m_recipients->setRecipients({});
-    });
-    m_useSavedRecipients =
-        makeButton(m_noteRow, QStringLiteral("useSavedRecipientsButton"), "link");
-    m_useSavedRecipients->setFont(fontForRole(FontRole::Small));
-    m_useSavedRecipients->setText(tr("Use them here"));
-    connect(m_useSavedRecipients, &QPushButton::clicked, this, [this] {
-        m_recipients->setEntries(m_withheldRecipients);
-        // The button is now hidden.
-        setFocus();
-    });
-    makeRowLayout(m_noteRow, {{m_note, 1}, m_useBestEffort, m_useSavedRecipients, m_size},
-                  {.spacing = 12});
 }
 
 void MessageComposer::makeOptionsRow() {
@@ -152,44 +100,10 @@ void MessageComposer::makeOptionsRow() {
                   {.spacing = 12});
 }
 
-void MessageComposer::makeForm() {
-    m_showOptions = makeButton(this, QStringLiteral("payloadOptionsButton"), nullptr,
-                               QStringLiteral("settings"));
-    m_showOptions->setCheckable(true);
-    m_showOptions->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_showOptions->setAccessibleName(tr("Format and options"));
-    m_showOptions->setToolTip(m_showOptions->accessibleName());
-    m_addressRow = makeRowLayout(
-        nullptr, {m_delivery, {m_recipients, 1}, {m_serfFields->nameField(), 1}}, {.spacing = 8});
-    // A broadcast has no field that would push the buttons of this row to the right.
-    m_addressRow->addStretch();
-    m_addressRow->setAlignment(Qt::AlignBottom);
-    m_payloadRow = makeRowLayout(nullptr, {{m_editor, 1}}, {.spacing = 8});
-    m_form = makeWidget<QWidget>(this, QStringLiteral("composerForm"));
-    m_form->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_fields = makeRowLayout(m_form, {m_addressRow, {m_payloadRow, 1}}, {.spacing = 8});
-    onWidgetEvents(*m_form, {QEvent::Resize, QEvent::LayoutRequest}, [this] { updateWrapping(); });
-}
-
-void MessageComposer::makeExpandButton() {
-    m_expand =
-        makeButton(this, QStringLiteral("expandEditorButton"), nullptr, QStringLiteral("expand"));
-    m_expand->setCheckable(true);
-    m_expand->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_expand->setAccessibleName(tr("Expand the editor"));
-    m_expand->setToolTip(tr("Expand the editor. Enter then adds a line, and Ctrl+Enter sends."));
-    connect(m_expand, &QPushButton::toggled, this, [this](bool isChecked) {
-        m_editor->setExpanded(isChecked);
-        refreshPlaceholder();
-    });
-    connect(m_expand, &QPushButton::clicked, &m_editor->textEdit(),
-            qOverload<>(&QWidget::setFocus));
-}
-
-void MessageComposer::makeSavedButton() {
+void MessageComposer::makeSavedMenu() {
     const auto readDraft = [this]() -> std::optional<SavedMessage> {
         const MessageDraft current = draft();
-        if (!hasDraftInput(current) || current.payloadError) {
+        if (!current.hasInput() || current.payloadError) {
             return std::nullopt;
         }
         SavedMessage saved{.name = {}, .message = current.message, .scope = m_findScope()};
@@ -202,12 +116,10 @@ void MessageComposer::makeSavedButton() {
         return m_policy.offeredDeliveries().contains(method);
     };
     m_savedMenu = new SavedMessageMenu({readDraft, isOffered, DeliveryBox::deliveryName}, this);
-    m_showSaved = makeButton(this, QStringLiteral("savedMessagesButton"), nullptr,
-                             QStringLiteral("bookmark"));
-    m_showSaved->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_showSaved->setAccessibleName(m_savedMenu->accessibleName());
-    m_showSaved->setToolTip(m_savedMenu->accessibleName());
-    m_showSaved->setMenu(m_savedMenu);
+    QPushButton& button = m_form->savedMessagesButton();
+    button.setAccessibleName(m_savedMenu->accessibleName());
+    button.setToolTip(m_savedMenu->accessibleName());
+    button.setMenu(m_savedMenu);
     connect(m_savedMenu, &SavedMessageMenu::messageChosen, this,
             &MessageComposer::loadSavedMessage);
 }
@@ -217,7 +129,7 @@ void MessageComposer::makeSendButtons() {
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary");
     connect(m_send, &QPushButton::clicked, this, &MessageComposer::sendDraft);
     connect(m_unlock, &QPushButton::clicked, this, [this] {
-        if (const auto lock = findLock(delivery())) {
+        if (const auto lock = m_locks.find(delivery())) {
             Q_EMIT unlockRequested(lock->remedy);
         }
     });
@@ -242,11 +154,7 @@ void MessageComposer::saveMessage(const OutgoingMessage& message) {
 }
 
 void MessageComposer::hideOptions() {
-    m_showOptions->setChecked(false);
-}
-
-bool MessageComposer::isExpanded() const {
-    return m_expand->isChecked();
+    m_form->optionsButton().setChecked(false);
 }
 
 void MessageComposer::setNodes(const NodeNames& names, const NodeApplicationMap& applications) {
@@ -266,7 +174,7 @@ void MessageComposer::setTarget(const NodeName& node) {
 }
 
 void MessageComposer::suggestRecipient(const std::optional<NodeName>& node) {
-    if (hasChosenRecipients() || hasDraftInput(draft())) {
+    if (hasChosenRecipients() || draft().hasInput()) {
         return;
     }
     m_recipients->clear();
@@ -313,7 +221,7 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
 
 void MessageComposer::showOptionsForPayload(const QByteArray& payload) {
     if (payload::toJsonSource(toBytesView(payload))) {
-        m_showOptions->setChecked(true);
+        m_form->optionsButton().setChecked(true);
     }
 }
 
@@ -339,9 +247,9 @@ void MessageComposer::clearDraft() {
 
 void MessageComposer::setLocks(const std::optional<SendLock>& direct,
                                const std::optional<SendLock>& gossip) {
-    if (m_directLock != direct || m_gossipLock != gossip) {
-        m_directLock = direct;
-        m_gossipLock = gossip;
+    const SendLocks locks{direct, gossip};
+    if (m_locks != locks) {
+        m_locks = locks;
         refresh();
         Q_EMIT conditionsChanged();
     }
@@ -358,10 +266,6 @@ void MessageComposer::setSendContext(const events::SendContext& context) {
     Q_EMIT conditionsChanged();
 }
 
-std::optional<SendLock> MessageComposer::findLock(events::Delivery method) const {
-    return isDirectDelivery(method) ? m_directLock : m_gossipLock;
-}
-
 events::Delivery MessageComposer::delivery() const {
     return m_delivery->delivery();
 }
@@ -374,7 +278,7 @@ void MessageComposer::setDelivery(events::Delivery method) {
 void MessageComposer::selectOfferedDelivery(bool isReset) {
     const QList<events::Delivery> offered = m_policy.offeredDeliveries();
     // Another method could reach more nodes, as a user event does in place of a query.
-    const bool hasDraft = hasDraftInput(draft()) || hasChosenRecipients();
+    const bool hasDraft = draft().hasInput() || hasChosenRecipients();
     const bool needsDefault = isReset || !offered.contains(delivery());
     setDelivery(needsDefault && !hasDraft ? offered.first() : delivery());
 }
@@ -405,7 +309,7 @@ MessageDraft MessageComposer::draft() const {
 }
 
 QString MessageComposer::validationError() const {
-    if (const auto lock = findLock(delivery())) {
+    if (const auto lock = m_locks.find(delivery())) {
         return lock->reason;
     }
     const QString error =
@@ -414,7 +318,7 @@ QString MessageComposer::validationError() const {
 }
 
 QString MessageComposer::checkMessage(const OutgoingMessage& message) const {
-    const auto lock = findLock(message.delivery);
+    const auto lock = m_locks.find(message.delivery);
     return lock ? lock->reason : m_policy.toDraft(message).error();
 }
 
@@ -429,44 +333,16 @@ void MessageComposer::sendDraft() {
         return;
     }
     const OutgoingMessage message = draft().message;
-    if (const auto& input = m_editor->input()) {
-        m_history.add({message.name, *input});
-    }
+    m_history.add(message.name, *m_editor);
     if (hasRecipientList(message.delivery)) {
         m_isRecipientSuggested = false;
     }
-    if (!isExpanded()) {
+    if (!m_form->isExpanded()) {
         // With its name, a second Enter would send the event again without a payload.
         m_serfFields->nameField()->clear();
         m_editor->clear();
     }
     send(message);
-}
-
-bool MessageComposer::recall(DraftHistory::Direction direction) {
-    QPlainTextEdit& field = m_editor->textEdit();
-    QLineEdit& name = *m_serfFields->nameField();
-    const auto& input = m_editor->input();
-    const bool isOlder = direction == DraftHistory::Direction::Older;
-    // textCursor() returns a copy, so the visible cursor does not move.
-    const bool canMoveCursor =
-        field.textCursor().movePosition(isOlder ? QTextCursor::Up : QTextCursor::Down);
-    if (!input || canMoveCursor) {
-        return false;
-    }
-    const auto position = m_history.findNeighbor({name.text(), *input}, direction);
-    if (!position) {
-        return false;
-    }
-    if (const DraftHistory::Entry* entry = m_history.entryAt(*position)) {
-        name.setText(entry->name);
-        m_editor->setInput(entry->payload);
-        field.moveCursor(QTextCursor::End);
-    } else {
-        name.setText({});
-        m_editor->clear();
-    }
-    return true;
 }
 
 void MessageComposer::refresh() {
@@ -486,29 +362,20 @@ void MessageComposer::refresh() {
     const bool showsCount = count > 1 || (count == 1 && hasFilter);
     m_send->setText(showsCount ? tr("Send to %n node(s)", nullptr, count) : tr("Send"));
     setDisabledReason(*m_send, error);
-    updateWrapping();
-}
-
-bool MessageComposer::canSendToAllInstead(const MessageDraft& current) const {
-    const bool needsJoin = m_gossipLock && m_gossipLock->remedy == SendLock::Remedy::Join;
-    if (current.message.delivery != events::Delivery::Broadcast || !needsJoin) {
-        return false;
-    }
-    return m_policy.acceptsBestEffortToAll(current.message);
+    m_form->updateWrapping();
 }
 
 void MessageComposer::refreshLock(const MessageDraft& current) {
-    const SendLock lock = findLock(current.message.delivery).value_or(SendLock());
+    const SendLock lock = m_locks.find(current.message.delivery).value_or(SendLock());
     m_lockReason->setText(lock.reason);
-    const bool keepsDraft = hasDraftInput(current) && !isLockedPermanently();
-    const bool showsForm = !m_directLock || !m_gossipLock || keepsDraft;
-    QWidget* shown = showsForm ? m_form : m_lockReason;
-    QWidget* hidden = showsForm ? m_lockReason : m_form;
+    const bool showsForm = !m_locks.hidesForm(current);
+    QWidget* shown = showsForm ? static_cast<QWidget*>(m_form) : m_lockReason;
+    QWidget* hidden = showsForm ? static_cast<QWidget*>(m_lockReason) : m_form;
     const bool movesFocus = !hidden->isHidden() && isAncestorOf(window()->focusWidget());
     shown->show();
     hidden->hide();
     m_send->setVisible(showsForm);
-    m_unlock->setText(labelRemedy(lock.remedy));
+    m_unlock->setText(lock.labelRemedy());
     m_unlock->setAccessibleDescription(lock.reason);
     m_unlock->setVisible(!m_unlock->text().isEmpty());
     if (movesFocus) {
@@ -522,36 +389,36 @@ void MessageComposer::refreshOptions(const OutgoingMessage& message) {
     const QSignalBlocker blocker(m_envelope);
     m_envelope->setChecked(message.envelope);
     m_envelope->setVisible(!isSerf && m_policy.canUseEnvelope());
-    m_options->setVisible(m_showOptions->isChecked() && !m_form->isHidden());
-    if (m_showOptions->isChecked()) {
+    m_options->setVisible(m_form->optionsButton().isChecked() && !m_form->isHidden());
+    if (m_form->optionsButton().isChecked()) {
         // The row of options already names the format.
-        m_showOptions->setText(tr("Options"));
+        m_form->optionsButton().setText(tr("Options"));
         return;
     }
     // An option that changes the message must be evident while the row is hidden.
     const bool isCoalesced = message.coalesce && message.delivery == events::Delivery::UserEvent;
     const bool hasChosenEnvelope = message.envelope && m_envelopeChoice;
     const bool hasOptions = m_editor->hasEncodingOptions() || hasChosenEnvelope || isCoalesced;
-    m_showOptions->setText(hasOptions ? tr("%1 with options").arg(m_editor->viewName())
-                                      : m_editor->viewName());
+    m_form->optionsButton().setText(hasOptions ? tr("%1 with options").arg(m_editor->viewName())
+                                               : m_editor->viewName());
+}
+
+void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
+    m_note->refresh(current, {.error = error,
+                              .isLocked = m_locks.find(current.message.delivery).has_value(),
+                              .awaitsRecipients = awaitsRecipients(current),
+                              .withheldRecipients = m_withheldRecipients,
+                              .warning = findWarning(current),
+                              .isFormatGuessed = m_editor->isGuess(),
+                              .offersBestEffort = m_locks.needsJoinToBroadcast(current) &&
+                                                  m_policy.acceptsBestEffortToAll(current.message),
+                              .isFormShown = !m_form->isHidden(),
+                              .areOptionsShown = m_form->optionsButton().isChecked()});
 }
 
 bool MessageComposer::awaitsRecipients(const MessageDraft& current) const {
     return current.message.wasSeen && hasRecipientList(current.message.delivery) &&
            m_recipients->isEmpty();
-}
-
-QString MessageComposer::describeWithheldRecipients() const {
-    constexpr qsizetype kMaxNamed = 3;
-    QStringList names;
-    for (const RecipientEntry& entry : m_withheldRecipients.mid(0, kMaxNamed)) {
-        names << entry.text;
-    }
-    if (m_withheldRecipients.size() > kMaxNamed) {
-        names << QStringLiteral("…");
-    }
-    return tr("The saved recipients (%1) were not restored, because this may be another cluster.")
-        .arg(TextFormat::joinList(names));
 }
 
 QString MessageComposer::findWarning(const MessageDraft& current) const {
@@ -563,97 +430,6 @@ QString MessageComposer::findWarning(const MessageDraft& current) const {
         return QStringList{m_recipients->recipients().warning, warning}.join(u' ').trimmed();
     }
     return warning;
-}
-
-QString MessageComposer::describeDraft(const MessageDraft& current) const {
-    const events::Delivery method = current.message.delivery;
-    if (m_editor->isGuess()) {
-        return tr("The format is a guess. Right-click to decode it in another way.");
-    }
-    if (hasSerfName(method)) {
-        return SerfFields::describe(current);
-    }
-    if (method != events::Delivery::Broadcast) {
-        return DeliveryBox::describeDelivery(method);
-    }
-    if (current.message.envelope) {
-        return tr("Swimscope nodes relay a broadcast that has the envelope.");
-    }
-    return tr(
-        "A broadcast is sent to a few nodes. It reaches the others only if the program "
-        "relays it, and can arrive several times.");
-}
-
-MessageComposer::Note MessageComposer::chooseNote(const MessageDraft& current,
-                                                  const QString& error) const {
-    const events::Delivery method = current.message.delivery;
-    // A draft that is only locked or empty is not an error of the user.
-    if (findLock(method)) {
-        return {Note::Kind::Lock, error};
-    }
-    if (awaitsRecipients(current) && !m_withheldRecipients.isEmpty()) {
-        return {Note::Kind::WithheldRecipients, describeWithheldRecipients()};
-    }
-    if (!error.isEmpty() &&
-        (hasDraftInput(current) || current.failsWith(base::ErrorCode::Rejected))) {
-        return {Note::Kind::InputError, error};
-    }
-    if (const QString warning = findWarning(current); !warning.isEmpty()) {
-        return {Note::Kind::Warning, warning};
-    }
-    return {Note::Kind::Description, describeDraft(current)};
-}
-
-void MessageComposer::refreshNote(const MessageDraft& current, const QString& error) {
-    const Note note = chooseNote(current, error);
-    const bool isInputError = note.kind == Note::Kind::InputError;
-    const char* tone = "secondary";
-    // A saved message may have no recipients, which is not the user's error.
-    if (isInputError && !awaitsRecipients(current)) {
-        tone = "error";
-    } else if (note.kind == Note::Kind::Warning) {
-        tone = "warning";
-    }
-    const bool showsNote = note.kind != Note::Kind::Description || m_showOptions->isChecked();
-    m_noteRow->setVisible(showsNote && !m_form->isHidden());
-    m_note->setText(note.text);
-    setStyleProperty(*m_note, "tone", QLatin1String(tone));
-    m_useBestEffort->setVisible(canSendToAllInstead(current));
-    m_useSavedRecipients->setVisible(note.kind == Note::Kind::WithheldRecipients);
-    m_size->setText(current.sizeText());
-    m_size->setVisible(hasDraftInput(current) && !current.payloadError);
-    const bool isTooLarge = isInputError && current.failsWith(base::ErrorCode::TooLarge);
-    setStyleProperty(*m_size, "tone", QLatin1String(isTooLarge ? "error" : "secondary"));
-}
-
-/// Omits the shortcut in a narrow field, where Qt would wrap and clip the placeholder.
-void MessageComposer::refreshPlaceholder() {
-    QPlainTextEdit& field = m_editor->textEdit();
-    const QString text =
-        isExpanded() ? tr("Payload (Ctrl+Enter sends)") : tr("Payload (Enter sends)");
-    const double available = field.contentsRect().width() - 2 * field.document()->documentMargin();
-    const bool fits = field.fontMetrics().horizontalAdvance(text) <= available;
-    field.setPlaceholderText(fits ? text : tr("Payload"));
-}
-
-void MessageComposer::updateWrapping() {
-    // Beside a document, the buttons would leave an empty column.
-    QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
-    QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
-    int buttonWidth = 0;
-    for (QPushButton* button : {m_expand, m_showOptions, m_showSaved}) {
-        buttonWidth += button->sizeHint().width();
-        if (buttonRow->indexOf(button) < 0) {
-            otherRow->removeWidget(button);
-            buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);
-        }
-    }
-    // QComboBox caches the minimum width of its first items.
-    m_delivery->setMaximumWidth(m_delivery->sizeHint().width());
-    const int addressWidth = m_addressRow->sizeHint().width();
-    const bool fits = m_form->width() - addressWidth - buttonWidth >= scaled(kMinPayloadWidth);
-    m_fields->setDirection(fits && !m_editor->isDocument() ? QBoxLayout::LeftToRight
-                                                           : QBoxLayout::TopToBottom);
 }
 
 /// A focus proxy would make the form itself a stop in the tab order.
@@ -678,13 +454,14 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
     const bool isInPayload = watched == &m_editor->textEdit();
     if (press.key() == Qt::Key_Up || press.key() == Qt::Key_Down) {
         using Direction = DraftHistory::Direction;
-        const bool canRecall = isInPayload && !modifiers && !isExpanded();
-        return canRecall && recall(press.key() == Qt::Key_Up ? Direction::Older : Direction::Newer);
+        const Direction direction = press.key() == Qt::Key_Up ? Direction::Older : Direction::Newer;
+        const bool canRecall = isInPayload && !modifiers && !m_form->isExpanded();
+        return canRecall && m_history.recall(direction, *m_serfFields->nameField(), *m_editor);
     }
     if (press.key() != Qt::Key_Return && press.key() != Qt::Key_Enter) {
         return false;
     }
-    const bool isLineBreak = modifiers == Qt::ShiftModifier || (!modifiers && isExpanded());
+    const bool isLineBreak = modifiers == Qt::ShiftModifier || (!modifiers && m_form->isExpanded());
     if (isInPayload && isLineBreak) {
         m_editor->textEdit().insertPlainText(QStringLiteral("\n"));
         return true;
@@ -693,7 +470,8 @@ bool MessageComposer::eventFilter(QObject* watched, QEvent* event) {
         m_editor->textEdit().setFocus();
         return true;
     }
-    const bool isSendKey = (isInPayload && !isExpanded()) || modifiers == Qt::ControlModifier;
+    const bool isSendKey =
+        (isInPayload && !m_form->isExpanded()) || modifiers == Qt::ControlModifier;
     if (isSendKey && !press.isAutoRepeat()) {
         sendDraft();
     }

@@ -11,37 +11,27 @@
 #include "gui/pages/console/delivery_policy.h"
 #include "gui/pages/console/draft_history.h"
 #include "gui/pages/console/recipient_field.h"
+#include "gui/pages/console/send_lock.h"
 
-class QBoxLayout;
 class QCheckBox;
 class QLabel;
 class QPushButton;
 
 namespace swimscope::gui {
 
+class ComposerForm;
+class ComposerNote;
 class DeliveryBox;
 class PayloadEditor;
 class SavedMessageMenu;
 class SerfFields;
 
-/// The reason why a message cannot be sent now, and the step that the user can take.
-struct SendLock {
-    enum class Remedy { None, Connect, Join, Allow };
-
-    QString reason;
-    Remedy remedy = Remedy::None;
-    /// True if no mode can send to this cluster, so that a draft would be useless.
-    bool isPermanent = false;
-
-    bool operator==(const SendLock&) const = default;
-};
-
 /// Form for composing a message: recipients, delivery method and payload. If the message cannot be
 /// sent, the form shows the reason before the user tries. DeliveryPolicy decides which delivery
 /// methods it offers. The focus goes to the first field that the message needs.
 ///
-/// The form is one row. It grows upward for an error, the options or a long payload, and wraps if
-/// the payload would be too narrow. While nothing can be sent, the reason replaces an empty draft.
+/// ComposerForm lays out the fields. The composer grows upward for a ComposerNote, the options or a
+/// long payload. While nothing can be sent, the reason replaces an empty draft.
 ///
 /// Enter sends, unless the editor is expanded. Only the user expands and collapses it.
 class MessageComposer final : public QFrame {
@@ -76,7 +66,7 @@ public:
     void clearRecipients() { m_recipients->clear(); }
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
-    bool isLockedPermanently() const { return m_directLock && m_directLock->isPermanent; }
+    bool isLockedPermanently() const { return m_locks.isPermanent(); }
     void setSendContext(const events::SendContext& context);
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
@@ -99,32 +89,18 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// The line above the form.
-    struct Note {
-        /// The first kind that applies is shown. A Description is shown with the options.
-        enum class Kind { Lock, WithheldRecipients, InputError, Warning, Description };
-
-        Kind kind;
-        QString text;
-    };
-
     void connectFields();
-    void makeNoteRow();
     void makeOptionsRow();
-    void makeForm();
-    void makeExpandButton();
-    void makeSavedButton();
+    void makeSavedMenu();
     void makeSendButtons();
 
     void loadSavedMessage(const SavedMessage& saved);
-    bool isExpanded() const;
     /// Like setMessage(). If `entries` is set, it replaces the nodes of `message`.
     void replaceDraft(const OutgoingMessage& message,
                       const std::optional<QList<RecipientEntry>>& entries);
     /// Applies all of `message` except its payload.
     void setDestination(const OutgoingMessage& message);
     void showOptionsForPayload(const QByteArray& payload);
-    std::optional<SendLock> findLock(events::Delivery method) const;
     events::Delivery delivery() const;
     void setDelivery(events::Delivery method);
     /// Selects the first offered method if `isReset` is set or the selected one is not offered. A
@@ -133,55 +109,33 @@ private:
     bool hasChosenRecipients() const;
     MessageDraft draft() const;
     void sendDraft();
-    /// Shows a sent draft. Returns false if the key must move the cursor instead, or if an edit
-    /// would be lost.
-    bool recall(DraftHistory::Direction direction);
 
     /// Updates all widgets from the draft, the policy and the locks.
     void refresh();
-    /// Returns true if only a join prevents the broadcast, and the nodes accept it directly.
-    bool canSendToAllInstead(const MessageDraft& current) const;
     void refreshLock(const MessageDraft& current);
     void refreshOptions(const OutgoingMessage& message);
     /// Returns true if `current` is a saved message whose recipients the user has yet to choose.
     bool awaitsRecipients(const MessageDraft& current) const;
-    QString describeWithheldRecipients() const;
     QString findWarning(const MessageDraft& current) const;
-    QString describeDraft(const MessageDraft& current) const;
     /// `error` is the result of validationError().
-    Note chooseNote(const MessageDraft& current, const QString& error) const;
     void refreshNote(const MessageDraft& current, const QString& error);
-    void refreshPlaceholder();
-    void updateWrapping();
 
     /// Exactly one of these is visible.
-    QWidget* m_form;
+    ComposerForm* m_form;
     QLabel* m_lockReason;
     RecipientField* m_recipients;
     DeliveryBox* m_delivery;
-    /// Contains the two rows, side by side or one above the other.
-    QBoxLayout* m_fields;
-    QBoxLayout* m_addressRow;
-    QBoxLayout* m_payloadRow;
     QWidget* m_options;
-    QPushButton* m_expand;
-    QPushButton* m_showOptions;
-    QPushButton* m_showSaved;
     SavedMessageMenu* m_savedMenu;
     QCheckBox* m_envelope;
     SerfFields* m_serfFields;
     PayloadEditor* m_editor;
-    QWidget* m_noteRow;
-    QLabel* m_note;
-    QPushButton* m_useBestEffort;
-    QPushButton* m_useSavedRecipients;
-    QLabel* m_size;
+    ComposerNote* m_note;
     QPushButton* m_unlock;
     QPushButton* m_send;
 
     DeliveryPolicy m_policy;
-    std::optional<SendLock> m_directLock;
-    std::optional<SendLock> m_gossipLock;
+    SendLocks m_locks;
     bool m_isRecipientSuggested = false;
     /// The payload of the saved message that was loaded last.
     std::optional<QByteArray> m_savedPayload;
