@@ -22,10 +22,12 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/storage/files.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"
 #include "gui/widgets/style/projector_style.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -14,7 +14,9 @@
 #include "gui/lab/simulation/playback_controls.h"
 #include "gui/lab/simulation/side_panel.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

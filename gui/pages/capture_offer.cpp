@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -19,8 +19,11 @@
 #include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -11,10 +11,10 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/cluster_headline.h"
 #include "gui/pages/table_page.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

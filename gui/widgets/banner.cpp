@@ -9,8 +9,11 @@
 #include <utility>
 
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/widget_kit.h"
 

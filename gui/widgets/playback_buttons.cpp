@@ -4,6 +4,8 @@
 #include <QPushButton>
 #include <utility>
 
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

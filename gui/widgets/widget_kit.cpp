@@ -1,24 +1,19 @@
 #include "gui/widgets/widget_kit.h"
 
-#include <QAbstractItemView>
-#include <QAbstractSpinBox>
 #include <QAction>
 #include <QApplication>
 #include <QButtonGroup>
 #include <QComboBox>
 #include <QFrame>
-#include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QSet>
-#include <QShortcut>
 #include <QSplitter>
 #include <QStyle>
 #include <QToolButton>
-#include <utility>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 
 namespace swimscope::gui {
@@ -38,102 +33,6 @@ public:
     QSize minimumSizeHint() const override { return sizeHint(); }
 };
 
-class EventCallbackFilter final : public QObject {
-public:
-    EventCallbackFilter(QWidget& widget, const QList<QEvent::Type>& types,
-                        std::function<void()> callback)
-        : QObject(&widget), m_types(types), m_callback(std::move(callback)) {
-        widget.installEventFilter(this);
-    }
-
-protected:
-    bool eventFilter(QObject*, QEvent* event) override {
-        if (m_types.contains(event->type())) {
-            m_callback();
-        }
-        return false;
-    }
-
-private:
-    const QList<QEvent::Type> m_types;
-    const std::function<void()> m_callback;
-};
-
-/// Collects the tab stops of a widget tree in reading order.
-class TabOrderBuilder {
-public:
-    void add(QWidget& widget) {
-        if (m_seen.contains(&widget)) {
-            return;
-        }
-        m_seen.insert(&widget);
-        if (widget.focusPolicy() & Qt::TabFocus) {
-            m_stops << &widget;
-        }
-        // Combo boxes and spin boxes manage the focus of their own children.
-        if (qobject_cast<QComboBox*>(&widget) != nullptr ||
-            qobject_cast<QAbstractSpinBox*>(&widget) != nullptr) {
-            return;
-        }
-        if (widget.layout() != nullptr) {
-            add(*widget.layout());
-        }
-        // A splitter stacks its children in reverse order.
-        const auto* splitter = qobject_cast<QSplitter*>(&widget);
-        for (int i = 0; splitter != nullptr && i < splitter->count(); ++i) {
-            add(*splitter->widget(i));
-        }
-        // Children outside the layout, such as overlays, come last.
-        for (QWidget* part : widget.findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
-            if (!part->isWindow()) {
-                add(*part);
-            }
-        }
-    }
-    const QList<QWidget*>& tabStops() const { return m_stops; }
-
-private:
-    void add(const QLayout& layout) {
-        // Visit a grid by position, because its items may have been added in any order.
-        const auto* grid = qobject_cast<const QGridLayout*>(&layout);
-        for (int cell = 0; grid != nullptr && cell < grid->rowCount() * grid->columnCount();
-             ++cell) {
-            const QLayoutItem* item =
-                grid->itemAtPosition(cell / grid->columnCount(), cell % grid->columnCount());
-            if (item != nullptr && item->widget() != nullptr) {
-                add(*item->widget());
-            }
-        }
-        for (int i = 0; i < layout.count(); ++i) {
-            if (QWidget* widget = layout.itemAt(i)->widget()) {
-                add(*widget);
-            } else if (const QLayout* inner = layout.itemAt(i)->layout()) {
-                add(*inner);
-            }
-        }
-    }
-
-    QSet<const QWidget*> m_seen;
-    QList<QWidget*> m_stops;
-};
-
-void fillLayout(QBoxLayout& layout, std::initializer_list<LayoutItem> items,
-                const LayoutMetrics& metrics) {
-    layout.setContentsMargins(metrics.margins);
-    layout.setSpacing(metrics.spacing);
-    for (const LayoutItem& item : items) {
-        if (const auto* widget = std::get_if<QWidget*>(&item.content)) {
-            layout.addWidget(*widget, item.stretch, item.alignment);
-        } else if (const auto* nested = std::get_if<QLayout*>(&item.content)) {
-            layout.addLayout(*nested, item.stretch);
-        } else if (const auto* spacing = std::get_if<Spacing>(&item.content)) {
-            layout.addSpacing(spacing->pixels);
-        } else {
-            layout.addStretch(1);
-        }
-    }
-}
-
 }  // namespace
 
 void setStyleProperty(QWidget& widget, const char* property, const QVariant& value) {
@@ -150,62 +49,6 @@ void setStyleProperty(QWidget& widget, const char* property, const QVariant& val
         widget.setFont(font);
     }
     widget.update();
-}
-
-void onWidgetEvents(QWidget& widget, const QList<QEvent::Type>& types,
-                    std::function<void()> callback) {
-    new EventCallbackFilter(widget, types, std::move(callback));
-}
-
-void onRowActivated(QAbstractItemView& view, const std::function<void()>& callback) {
-    QObject::connect(&view, &QAbstractItemView::doubleClicked, &view, callback);
-    auto* enter = new QShortcut(&view);
-    enter->setKeys({QKeySequence(Qt::Key_Return), QKeySequence(Qt::Key_Enter)});
-    enter->setContext(Qt::WidgetShortcut);
-    QObject::connect(enter, &QShortcut::activated, &view, [&view, callback] {
-        if (view.currentIndex().isValid()) {
-            callback();
-        }
-    });
-}
-
-void setDisabledReason(QAction& action, const QString& reason) {
-    action.setEnabled(reason.isEmpty());
-    action.setToolTip(reason);
-    // Keyboard users do not see tooltips, so show the reason in the status bar too.
-    action.setStatusTip(reason);
-}
-
-void setDisabledReason(QWidget& widget, const QString& reason) {
-    widget.setEnabled(reason.isEmpty());
-    widget.setToolTip(reason);
-    widget.setAccessibleDescription(reason);
-}
-
-QString reasonIf(bool condition, const QString& reason) {
-    return condition ? reason : QString();
-}
-
-QString firstReason(std::initializer_list<QString> reasons) {
-    for (const QString& reason : reasons) {
-        if (!reason.isEmpty()) {
-            return reason;
-        }
-    }
-    return {};
-}
-
-void bindButton(QToolButton& button, QAction& action) {
-    button.setDefaultAction(&action);
-    const auto update = [&button, &action] {
-        button.setAccessibleName(action.iconText());
-        button.setAccessibleDescription(action.statusTip());
-        // The tooltip shows the same text. A status tip would cover the status bar, and Qt does not
-        // remove it if the action is enabled while the pointer is over the button.
-        button.setStatusTip({});
-    };
-    QObject::connect(&action, &QAction::changed, &button, update);
-    update();
 }
 
 void setTextOrHide(QLabel& label, const QString& text) {
@@ -323,20 +166,6 @@ QFrame* makeHairline(QWidget* parent) {
     return line;
 }
 
-QHBoxLayout* makeRowLayout(QWidget* parent, std::initializer_list<LayoutItem> items,
-                           const LayoutMetrics& metrics) {
-    auto* layout = new QHBoxLayout(parent);
-    fillLayout(*layout, items, metrics);
-    return layout;
-}
-
-QVBoxLayout* makeColumnLayout(QWidget* parent, std::initializer_list<LayoutItem> items,
-                              const LayoutMetrics& metrics) {
-    auto* layout = new QVBoxLayout(parent);
-    fillLayout(*layout, items, metrics);
-    return layout;
-}
-
 QLabel* makePlaceholderLabel(QAbstractScrollArea& view, const QString& objectName) {
     QLabel* note = makeParagraph(view.viewport(), objectName, FontRole::Body, "secondary");
     makeColumnLayout(view.viewport(), {{note, 0, Qt::AlignTop}},
@@ -385,14 +214,6 @@ void enableKeyboardScrolling(QScrollArea& scroll) {
                              window.testAttribute(Qt::WA_KeyboardFocusChange));
         }
     });
-}
-
-void setTabOrderFromLayout(QWidget& root) {
-    TabOrderBuilder order;
-    order.add(root);
-    for (qsizetype i = 1; i < order.tabStops().size(); ++i) {
-        QWidget::setTabOrder(order.tabStops()[i - 1], order.tabStops()[i]);
-    }
 }
 
 }  // namespace swimscope::gui

@@ -375,7 +375,7 @@ def no_change_event_overrides(tree):
     for source in tree.gui():
         for line, _ in source.matches(CHANGE_EVENT, source.code):
             yield Violation(source.path, line,
-                            "use onWidgetEvents() of gui/widgets/widget_kit.h")
+                            "use onWidgetEvents() of gui/widgets/widget_events.h")
 
 
 def no_stock_dialogs(tree):

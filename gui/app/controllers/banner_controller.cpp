@@ -16,7 +16,7 @@
 #include "gui/pages/frame/headline_bar.h"
 #include "gui/pages/frame/notice_bar.h"
 #include "gui/pages/frame/session_pages.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
 
 namespace swimscope::gui {
 

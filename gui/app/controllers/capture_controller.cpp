@@ -18,6 +18,7 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/frame/status_line.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
 

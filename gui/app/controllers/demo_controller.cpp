@@ -23,6 +23,8 @@
 #include "gui/pages/inspector/inspector.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/table_page.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

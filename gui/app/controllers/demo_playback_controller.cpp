@@ -13,8 +13,10 @@
 #include "gui/pages/map/caption_bar.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/widgets/banner.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/playback_buttons.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 namespace {

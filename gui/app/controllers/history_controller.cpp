@@ -19,6 +19,8 @@
 #include "gui/pages/page.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/banner.h"
+#include "gui/widgets/disabled_reason.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

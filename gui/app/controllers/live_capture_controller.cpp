@@ -20,6 +20,7 @@
 #include "gui/pages/findings/overview_view.h"
 #include "gui/pages/frame/session_pages.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -5,7 +5,7 @@
 #include "engine/node/app_protocols/member_role.h"
 #include "gui/app/window/window_menus.h"
 #include "gui/bridge/session_bridge.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
 
 namespace swimscope::gui {
 

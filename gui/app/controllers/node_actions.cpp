@@ -26,7 +26,8 @@
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/table_page.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
+#include "gui/widgets/style/icons.h"
 
 namespace swimscope::gui {
 namespace {

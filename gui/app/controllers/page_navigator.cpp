@@ -19,7 +19,7 @@
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/timeline/timeline_page.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
 
 namespace swimscope::gui {
 namespace {

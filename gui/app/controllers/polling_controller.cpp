@@ -17,7 +17,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/banner.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
 
 namespace swimscope::gui {
 namespace {

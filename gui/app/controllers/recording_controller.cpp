@@ -28,6 +28,7 @@
 #include "gui/pages/history/history_dialogs.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

@@ -4,7 +4,7 @@
 
 #include "gui/bridge/session_bridge.h"
 #include "gui/pages/nodes/nodes_pane.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/disabled_reason.h"
 
 namespace swimscope::gui {
 namespace {

@@ -5,8 +5,9 @@
 
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/cluster_color.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/style/icons.h"
 
 namespace swimscope::gui {
 namespace {

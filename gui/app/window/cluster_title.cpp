@@ -20,7 +20,7 @@
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 namespace {

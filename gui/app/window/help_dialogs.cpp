@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "gui/app/window/window_menus.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/widget_kit.h"
 

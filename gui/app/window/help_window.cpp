@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

@@ -9,8 +9,10 @@
 #include "gui/app/window/cluster_menus.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/frame/mode_switch.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/icons.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

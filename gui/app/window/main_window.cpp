@@ -48,10 +48,11 @@
 #include "gui/pages/table_page.h"
 #include "gui/pages/timeline/timeline_page.h"
 #include "gui/widgets/button_key_filter.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/image_export.h"
 #include "gui/widgets/style/theme.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 namespace {

@@ -12,8 +12,8 @@
 #include "gui/app/window/window_widgets.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/frame/session_pages.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/projector_style.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 WindowLayout::WindowLayout(const WindowWidgets& parts, WindowMenus& menus, QMainWindow& window)

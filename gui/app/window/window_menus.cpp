@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

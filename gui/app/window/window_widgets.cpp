@@ -15,6 +15,7 @@
 #include "gui/pages/frame/session_pages.h"
 #include "gui/pages/frame/status_line.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -9,7 +9,9 @@
 
 #include "gui/lab/lessons/lesson_bar.h"
 #include "gui/lab/lessons/lesson_library.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

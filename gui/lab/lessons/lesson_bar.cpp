@@ -12,6 +12,9 @@
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/lab/simulation/experiment_dialog.h"
 #include "gui/lab/simulation/player_driver.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -7,7 +7,6 @@
 
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 

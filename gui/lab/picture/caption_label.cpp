@@ -6,6 +6,8 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -8,7 +8,9 @@
 #include "gui/lab/simulation/experiment_plot.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/storage/files.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -15,7 +15,9 @@
 #include "gui/lab/simulation/experiment_dialog.h"
 #include "gui/lab/simulation/player_driver.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/charts/time_slider.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

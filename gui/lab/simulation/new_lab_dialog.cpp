@@ -7,6 +7,9 @@
 
 #include "gui/lab/picture/scene_labels.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

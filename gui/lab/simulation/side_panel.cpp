@@ -12,9 +12,11 @@
 #include "gui/lab/simulation/player_driver.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -16,9 +16,11 @@
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

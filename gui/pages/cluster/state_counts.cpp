@@ -10,7 +10,6 @@
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {

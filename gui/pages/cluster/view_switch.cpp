@@ -3,6 +3,7 @@
 #include <QButtonGroup>
 #include <QToolButton>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

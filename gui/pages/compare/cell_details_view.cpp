@@ -3,6 +3,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/property_grid.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"

@@ -11,6 +11,8 @@
 #include "gui/models/common/text_format.h"
 #include "gui/pages/compare/matrix_legend.h"
 #include "gui/pages/compare/state_page.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

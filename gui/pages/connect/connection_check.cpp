@@ -9,6 +9,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/pages/connect/diagnosis_message.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

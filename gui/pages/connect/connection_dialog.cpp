@@ -14,7 +14,9 @@
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/profile_list.h"
 #include "gui/widgets/banner.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/widget_kit.h"
 

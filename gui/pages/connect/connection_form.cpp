@@ -22,6 +22,8 @@
 #include "gui/pages/connect/connection_fields.h"
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/connect/mode_selector.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/zoom.h"

@@ -24,7 +24,10 @@
 #include "gui/pages/connect/metadata_comparison.h"
 #include "gui/pages/connect/setting_field.h"
 #include "gui/pages/nodes/metadata_editor.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

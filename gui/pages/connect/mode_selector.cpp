@@ -8,6 +8,8 @@
 #include <QMouseEvent>
 #include <QRadioButton>
 
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "gui/pages/connect/setting_field.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

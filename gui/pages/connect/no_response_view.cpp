@@ -9,6 +9,8 @@
 #include <QToolButton>
 
 #include "gui/pages/connect/connection_fields.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

@@ -8,6 +8,7 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -6,6 +6,8 @@
 
 #include "engine/common/base/seed.h"
 #include "gui/models/common/engine_text.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -12,10 +12,12 @@
 #include "engine/common/base/bytes.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/profile_store.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/illustration.h"
 #include "gui/widgets/style/cluster_color.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

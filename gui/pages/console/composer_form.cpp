@@ -5,7 +5,9 @@
 #include <QPushButton>
 
 #include "gui/pages/console/payload_editor.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

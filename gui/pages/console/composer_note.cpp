@@ -8,6 +8,7 @@
 #include "gui/pages/console/delivery_box.h"
 #include "gui/pages/console/delivery_policy.h"
 #include "gui/pages/console/serf_fields.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -17,10 +17,12 @@
 #include "gui/pages/console/console_delegate.h"
 #include "gui/pages/console/latest_messages.h"
 #include "gui/pages/console/message_inspector.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

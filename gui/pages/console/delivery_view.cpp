@@ -11,11 +11,13 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/logs/console_row.h"
 #include "gui/models/logs/delivery_list_model.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/receipt_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 

@@ -6,9 +6,9 @@
 #include "gui/models/logs/console_model.h"
 #include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {

@@ -15,6 +15,8 @@
 #include "gui/pages/console/payload_editor.h"
 #include "gui/pages/console/saved_message_menu.h"
 #include "gui/pages/console/serf_fields.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

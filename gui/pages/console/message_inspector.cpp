@@ -15,8 +15,11 @@
 #include "gui/pages/console/delivery_view.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload_view.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/file_dialogs.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 

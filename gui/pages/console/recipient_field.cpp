@@ -12,6 +12,8 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/filter/filter_tokens.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"

@@ -11,7 +11,9 @@
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/pages/row_menu.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -6,6 +6,7 @@
 #include <QSpinBox>
 
 #include "engine/node/app_protocols/limits.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

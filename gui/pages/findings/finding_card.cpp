@@ -18,6 +18,8 @@
 #include "gui/models/status/findings_model.h"
 #include "gui/pages/findings/list_section.h"
 #include "gui/pages/row_menu.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/property_grid.h"
 #include "gui/widgets/style/severity_glyph.h"
 #include "gui/widgets/widget_kit.h"

@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"

@@ -17,7 +17,9 @@
 #include "gui/pages/connect/expander_button.h"
 #include "gui/pages/findings/list_section.h"
 #include "gui/pages/findings/traffic_table.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/severity_glyph.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 

@@ -4,6 +4,7 @@
 #include <QToolButton>
 
 #include "gui/models/status/session_status.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -6,7 +6,9 @@
 
 #include "gui/models/status/findings_model.h"
 #include "gui/widgets/banner.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

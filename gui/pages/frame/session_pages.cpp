@@ -26,6 +26,7 @@
 #include "gui/pages/packets/packets_page.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/timeline/timeline_page.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/tables/filter_bar.h"
 #include "gui/widgets/tables/matrix_view.h"
 #include "gui/widgets/widget_kit.h"

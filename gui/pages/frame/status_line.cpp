@@ -11,7 +11,9 @@
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/status/session_status.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -10,7 +10,10 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/history/history_model.h"
 #include "gui/pages/history/history_slider.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -11,7 +11,9 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/common/wall_clock.h"
 #include "gui/models/history/history_model.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -5,8 +5,9 @@
 #include <utility>
 
 #include "gui/pages/inspector/inspector_view.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 

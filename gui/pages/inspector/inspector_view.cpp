@@ -1,6 +1,6 @@
 #include "gui/pages/inspector/inspector_view.h"
 
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 

@@ -5,7 +5,9 @@
 #include <QPushButton>
 
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/playback_buttons.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

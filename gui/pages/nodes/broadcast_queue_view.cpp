@@ -8,6 +8,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/widget_kit.h"

@@ -7,6 +7,7 @@
 
 #include "engine/common/base/key_fingerprint.h"
 #include "engine/common/base/key_parser.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -6,6 +6,8 @@
 #include <QShortcut>
 
 #include "gui/pages/nodes/metadata_editor.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -11,7 +11,10 @@
 #include "gui/models/nodes/node_table_model.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/pages/nodes/node_report_view.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/state_glyph.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"
 

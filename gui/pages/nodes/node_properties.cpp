@@ -7,6 +7,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/models/nodes/tag_statistics.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/property_grid.h"
 #include "gui/widgets/widget_kit.h"
 #include "gui/widgets/wrapping_label.h"

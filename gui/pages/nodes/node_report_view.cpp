@@ -10,6 +10,7 @@
 #include "gui/pages/nodes/node_status_text.h"
 #include "gui/pages/nodes/reported_states_view.h"
 #include "gui/pages/nodes/round_trip_section.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/charts/state_history_bar.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -14,7 +14,6 @@
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/column_fitter.h"
-#include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {
 namespace {

@@ -16,7 +16,9 @@
 #include "gui/pages/nodes/local_node_section.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -10,6 +10,7 @@
 #include <QStyledItemDelegate>
 #include <utility>
 
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/state_glyph.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/type_scale.h"

@@ -10,6 +10,7 @@
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/charts/time_series_chart.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"

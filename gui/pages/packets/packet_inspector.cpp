@@ -10,6 +10,7 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/payload_text.h"
 #include "gui/widgets/style/theme.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -11,12 +11,15 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/pages/packets/packet_inspector.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/packet_color.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/tables/column_fitter.h"
 #include "gui/widgets/tables/filter_bar.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -13,8 +13,11 @@
 #include "gui/pages/findings/finding_card.h"
 #include "gui/pages/row_menu.h"
 #include "gui/pages/timeline/timeline_view.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
+#include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
 
 namespace swimscope::gui {

@@ -13,7 +13,7 @@
 #include "gui/widgets/accessible_items.h"
 #include "gui/widgets/style/theme.h"
 #include "gui/widgets/style/zoom.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 namespace {

@@ -10,6 +10,7 @@
 #include <QToolButton>
 
 #include "gui/models/filter/filter_completion.h"
+#include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/widget_kit.h"
 

@@ -15,7 +15,7 @@
 #include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/matrix_accessible.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/widget_events.h"
 
 namespace swimscope::gui {
 namespace {

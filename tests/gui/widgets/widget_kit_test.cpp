@@ -7,6 +7,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include "gui/widgets/box_layout.h"
 #include "tests/gui/support/test_program.h"
 
 using namespace swimscope::gui;

@@ -5,7 +5,8 @@
 #include <QToolButton>
 
 #include "gui/models/status/session_status.h"
-#include "gui/widgets/widget_kit.h"
+#include "gui/widgets/box_layout.h"
+#include "gui/widgets/widget_events.h"
 #include "tests/gui/support/event_builder.h"
 #include "tests/gui/support/member_view_builder.h"
 #include "tests/gui/support/session_settings.h"
