@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <compare>
+#include <cstdint>
 #include <iterator>
 #include <map>
 #include <set>
@@ -38,39 +39,29 @@ public:
         : m_observed(observed),
           m_snapshot(observed.snapshot),
           m_evidence(evidence),
-          m_result(evidence.connectivity) {}
-
-    /// Runs the passes. "Reads" names the earlier passes whose results a pass needs.
-    void collect() {
-        // 1. Writes `links`.
+          m_result(evidence.connectivity) {
         m_result.links = readCurrentLinks();
-        // 2. Writes PeerLinksWork and ReachedByPeers.
+    }
+
+    /// A pass that needs the result of another one takes it as an argument.
+    void collect() {
         addWorkingLinkFacts();
-        addReachedByPeersFacts();
-        // 3. Reads 1. Writes PeerLinkBroken, PeerLinksFail, CutOffFromPeers, KeptAliveByTcp and
-        //    `isSeparated`.
-        addFailedLinkFacts();
-        // 4. Reads 1. Writes PeerLinkBroken, GroupsBridged, GroupsCutOff, GroupsKeptAliveByTcp,
-        //    `groups`, `isLocalNodeBridge` and `isSeparated`.
-        addProbedGroupFacts();
-        // 5. Reads 1 and GroupsBridged (4). Writes GroupsDisjoint, GroupsShareAddress,
-        //    GroupsCutOff, CutOffFromPeers, `commonAddress` and `isSeparated`. Its `groups` replace
-        //    those of 4.
-        addViewGroupFacts();
-        // 6. Reads ReachedByPeers (2). Writes AddressUnknown and FailedTogether.
+        const bool isNodeCutOff = addFailedLinkFacts();
+        const ProbedGroups probed = addProbedGroupFacts();
+        const bool areViewsSeparated = addViewGroupFacts(probed);
+        const bool isSeparated =
+            isNodeCutOff || probed != ProbedGroups::Connected || areViewsSeparated;
+        m_result.isSeparated = isSeparated;
         addFailedNodeFacts();
-        // 7. Reads 1 and `isSeparated`, which is final after 5. Writes GroupsDiverged,
-        //    RecentlyDiverged and MutualSuspicions.
-        addDivergenceFacts();
-        // 8. Reads PeerLinksFail (3) and RecentlyDiverged (7). Writes PeerLinksLossy.
-        addPeerLossFacts();
-        // 9. Reads `groups` and `isSeparated`. Writes GroupsLossy, and `groups` if there are none.
-        addGroupLossFacts();
-        // 10. Writes SuspectsPeers.
+        addDivergenceFacts(isSeparated);
+        addPeerLossFacts(isSeparated);
+        addGroupLossFacts(isSeparated);
         addSuspecterFacts();
     }
 
 private:
+    enum class ProbedGroups : std::uint8_t { Connected, Bridged, CutOff };
+
     bool hasClusterFact(Fact fact) const { return m_evidence.cluster.has(fact); }
     /// Returns the entry of a node that is known to be a member.
     NodeEvidence& node(const std::string& name) {
@@ -190,7 +181,9 @@ private:
         }
     }
 
-    void addFailedLinkFacts() {
+    /// Returns true if a node is cut off from its peers.
+    bool addFailedLinkFacts() {
+        bool isSeparated = false;
         for (const auto* entry : m_result.links.failedLinks) {
             const auto& [a, b] = entry->first;
             node(a).facts.add(Fact::PeerLinkBroken);
@@ -204,12 +197,13 @@ private:
             facts.add(Fact::PeerLinkBroken);
             facts.add(Fact::CutOffFromPeers, isCutOff);
             if (isCutOff) {
-                m_result.isSeparated = true;
+                isSeparated = true;
             } else if (awaitLateView(name)) {
                 facts.add(Fact::KeptAliveByTcp, !suspectsAnyPeer(name) && !wasRecentlySeparated());
             }
             addLinkSymptom(name, phrase("Indirect probes between {0} and its peers fail", name));
         }
+        return isSeparated;
     }
 
     void addReachedByPeersFacts() {
@@ -247,18 +241,18 @@ private:
         return recoveredAt;
     }
 
-    void addDivergenceFacts() {
+    void addDivergenceFacts(bool isSeparated) {
         Facts& cluster = m_evidence.cluster;
         cluster.add(Fact::GroupsDiverged,
                     m_observed.partitions.isPartitioned() || !m_result.links.groups.empty());
-        cluster.add(Fact::RecentlyDiverged, m_result.isSeparated || wasRecentlySeparated());
+        cluster.add(Fact::RecentlyDiverged, isSeparated || wasRecentlySeparated());
         cluster.add(Fact::MutualSuspicions,
                     !m_observed.store.suspicions.mutuallySuspectedNodes().empty());
     }
 
     /// Finds the nodes that have most of the links that failed once and then worked again.
-    void addPeerLossFacts() {
-        if (hasClusterFact(Fact::RecentlyDiverged)) {
+    void addPeerLossFacts(bool isSeparated) {
+        if (isSeparated || wasRecentlySeparated()) {
             return;
         }
         const base::Instant from = m_snapshot.now() - kPeerLossWindow;
@@ -286,7 +280,7 @@ private:
             if (failedAt < findPathRecovery(name)) {
                 continue;
             }
-            if (canTestLinks(name) && !node(name).facts.has(Fact::PeerLinksFail)) {
+            if (canTestLinks(name) && !std::ranges::contains(m_result.links.cutOffNodes, name)) {
                 // Suspicions mean that TCP pings fail too, as they do in repeated short outages.
                 node(name).facts.add(Fact::PeerLinksLossy,
                                      !isSuspected(name, from) && !mayLossBeCommon);
@@ -301,8 +295,8 @@ private:
         }
     }
 
-    void addGroupLossFacts() {
-        if (!m_result.groups.empty() || m_result.isSeparated) {
+    void addGroupLossFacts(bool isSeparated) {
+        if (!m_result.groups.empty() || isSeparated) {
             return;
         }
         const base::Instant from = std::max(m_snapshot.now() - kPeerLossWindow,
@@ -338,10 +332,10 @@ private:
 
     /// Classifies the groups between which indirect probes fail: as bridged, as cut off, or as kept
     /// alive by TCP.
-    void addProbedGroupFacts() {
+    ProbedGroups addProbedGroupFacts() {
         const NodeGroups& groups = m_result.links.groups;
         if (groups.empty()) {
-            return;
+            return ProbedGroups::Connected;
         }
         std::size_t suspected = 0;
         std::size_t groupsReachingLocalNode = 0;
@@ -374,9 +368,10 @@ private:
         m_evidence.cluster.add(Fact::GroupsBridged, isBridged);
         m_evidence.cluster.add(Fact::GroupsCutOff, isCutOff);
         m_evidence.cluster.add(Fact::GroupsKeptAliveByTcp, !isBridged && !isCutOff && hasLateView);
-        if (isBridged || isCutOff) {
-            m_result.isSeparated = true;
+        if (isBridged) {
+            return ProbedGroups::Bridged;
         }
+        return isCutOff ? ProbedGroups::CutOff : ProbedGroups::Connected;
     }
 
     /// Returns the first node of the group without a fault that separates it from its peers, or
@@ -555,15 +550,16 @@ private:
     }
 
     /// Classifies the groups of the member views: as disjoint, as isolated nodes, or as cut off.
-    void addViewGroupFacts() {
+    /// These groups replace those of the probes. Returns true for a separation.
+    bool addViewGroupFacts(ProbedGroups probed) {
         const bool hasBaseline = m_snapshot.isOneShot() || m_snapshot.hasCompletedRound();
         if (!hasBaseline || !m_observed.partitions.isPartitioned() ||
-            hasClusterFact(Fact::GroupsBridged)) {
-            return;
+            probed == ProbedGroups::Bridged) {
+            return false;
         }
         NodeGroups groups = findViewGroups();
         if (groups.size() < 2 || mayResultFromOverload(groups)) {
-            return;
+            return false;
         }
         // The groups are sorted by size. Single nodes are outsiders only while they are a minority.
         const bool hasOnlyLoneOutsiders =
@@ -573,16 +569,17 @@ private:
             m_result.commonAddress = findCommonAddress(groups);
             m_evidence.cluster.add(Fact::GroupsShareAddress, m_result.commonAddress.has_value());
             m_result.groups = std::move(groups);
-        } else if (hasOnlyLoneOutsiders) {
-            addIsolatedNodeFacts(groups);
-        } else {
-            addPartitionFacts(groups);
+            return false;
         }
+        if (hasOnlyLoneOutsiders) {
+            return addIsolatedNodeFacts(groups);
+        }
+        addPartitionFacts(groups);
+        return true;
     }
 
     void addPartitionFacts(const NodeGroups& groups) {
         m_evidence.cluster.add(Fact::GroupsCutOff);
-        m_result.isSeparated = true;
         // After the groups have reaped each other, their nodes may have no other symptom.
         const std::string& name = groups.back().front();
         if (!m_evidence.factsOf(m_snapshot, name).hasAny(kNoContactSymptoms)) {
@@ -596,11 +593,13 @@ private:
         m_result.groups = refineViewGroups(groups);
     }
 
-    void addIsolatedNodeFacts(const NodeGroups& groups) {
+    /// Returns true if a node is isolated.
+    bool addIsolatedNodeFacts(const NodeGroups& groups) {
         // After a partition, nodes rejoin one at a time.
         if (wasRecentlyPartitioned()) {
-            return;
+            return false;
         }
+        bool isSeparated = false;
         // A brief suspicion or a restart must not be taken for isolation.
         for (auto group = groups.begin() + 1; group != groups.end(); ++group) {
             const MemberStatus* status = findStatus(m_snapshot, group->front());
@@ -611,11 +610,12 @@ private:
             }
             if (m_snapshot.isOneShot() || m_snapshot.now() > *due) {
                 node(group->front()).facts.add(Fact::CutOffFromPeers);
-                m_result.isSeparated = true;
+                isSeparated = true;
             } else {
                 m_evidence.rechecks.add(*due);
             }
         }
+        return isSeparated;
     }
 
     /// Returns the time after which a node outside the largest group has failed to refute or to
@@ -685,6 +685,7 @@ private:
     }
 
     void addFailedNodeFacts() {
+        addReachedByPeersFacts();
         const std::vector<Absence> unmarked = listUnmarkedAbsences();
         std::multimap<base::Instant, NodeEvidence*> silent;
         for (auto& [member, entry] : m_evidence.nodes) {
