@@ -253,7 +253,7 @@ std::string toSelfContainedText(base::BytesView bytes, json::Layout layout) {
         return keepsLayout ? std::string(text) : json::write(decoded.value, layout);
     }
     if (decoded.format == Format::Text) {
-        const base::Result<PayloadSource> source = readPayloadSource(std::string(text));
+        const auto source = readPayloadSource(std::string(text));
         const bool isLiteral = source && *source == PayloadSource{codec->syntax, std::string(text)};
         if (isLiteral && !decoded.typeByte) {
             return std::string(text);

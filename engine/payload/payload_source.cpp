@@ -30,6 +30,11 @@ bool isEditableText(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) && std::ranges::none_of(kCharactersLostInEditors, occurs);
 }
 
+bool encodesTo(const PayloadSource& source, base::BytesView bytes) {
+    const auto encoded = encodePayload(source);
+    return encoded && base::equal(encoded->bytes, bytes);
+}
+
 /// `decoded` has the outer form or the tree, as `form` states.
 std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
                                                 const DecodedPayload& decoded, PayloadForm form) {
@@ -45,7 +50,7 @@ std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
                          decoded.typeByte, base::toBytes(body), isOuterForm};
     const bool isEditable =
         source.text.size() <= kMaxDecodedBytes && isEditableText(base::asBytes(source.text));
-    if (!isEditable || !base::equal(encodePayload(source).bytes, bytes)) {
+    if (!isEditable || !encodesTo(source, bytes)) {
         return std::nullopt;
     }
     return source;
@@ -65,13 +70,12 @@ base::Phrase describeTextPosition(std::string_view text, std::size_t offset) {
     return base::phrase("line {0}, column {1}", std::to_string(line), std::to_string(column));
 }
 
-EncodedPayload makeLocatedError(const base::Phrase& error, std::string_view text,
-                                std::size_t offset) {
-    return {.error = base::phrase("{0} ({1})", error, describeTextPosition(text, offset)),
-            .errorOffset = offset};
+SourceError makeLocatedError(const base::Phrase& error, std::string_view text, std::size_t offset) {
+    return {.text = base::phrase("{0} ({1})", error, describeTextPosition(text, offset)),
+            .offset = offset};
 }
 
-EncodedPayload encodeHexText(std::string_view text) {
+SourceResult<EncodedPayload> encodeHexText(std::string_view text) {
     EncodedPayload result;
     if (base::fromHex(text, result.bytes)) {
         return result;
@@ -85,9 +89,10 @@ EncodedPayload encodeHexText(std::string_view text) {
             offset = text.find_first_of(digits, offset + 2);
         }
     }
-    return {.error = base::phrase("Invalid hex at {0}: expected pairs of digits (0-9, a-f)",
-                                  describeTextPosition(text, offset)),
-            .errorOffset = offset};
+    return std::unexpected(
+        SourceError{base::phrase("Invalid hex at {0}: expected pairs of digits (0-9, a-f)",
+                                 describeTextPosition(text, offset)),
+                    offset});
 }
 
 /// Returns the format of a label such as "· JSON (guess)" in any language, or null.
@@ -178,33 +183,33 @@ public:
         return hasInvalidCall || findCut() || endsWithFormatLabel();
     }
 
-    EncodedPayload describeSyntaxError() const {
+    SourceError describeSyntaxError() const {
         if (m_misspelledOffset) {
             return describeMisspelledCall();
         }
         const std::size_t offset = m_parsed.offset;
         const base::Phrase position = describeTextPosition(m_text, offset);
         if (m_parsed.exceedsLimits) {
-            return {.error = base::phrase("Invalid JSON: too many values or nested levels")};
+            return {.text = base::phrase("Invalid JSON: too many values or nested levels")};
         }
         if (const std::optional<std::size_t> cut = findCut()) {
             return makeLocatedError(
                 base::phrase("Cannot send shortened text: copy the whole payload"), m_text, *cut);
         }
         if (offset >= m_text.size()) {
-            return {.error = base::phrase("Invalid JSON at {0}: unexpected end of input", position),
-                    .errorOffset = offset};
+            return {.text = base::phrase("Invalid JSON at {0}: unexpected end of input", position),
+                    .offset = offset};
         }
-        return {.error = base::phrase("Invalid JSON at {0}", position), .errorOffset = offset};
+        return {.text = base::phrase("Invalid JSON at {0}", position), .offset = offset};
     }
 
 private:
-    EncodedPayload describeMisspelledCall() const {
+    SourceError describeMisspelledCall() const {
         const TypedCall call = *findTypedCall(m_text.substr(*m_misspelledOffset));
-        return {.error = base::phrase(
+        return {.text = base::phrase(
                     "Invalid spelling at {0}: expected \"{1}(\" in ASCII, without spaces",
                     describeTextPosition(m_text, *m_misspelledOffset), call.name),
-                .errorOffset = m_misspelledOffset};
+                .offset = m_misspelledOffset};
     }
 
     /// Returns the offset of the ellipsis that cuts off text that is valid up to its last word.
@@ -306,8 +311,8 @@ bool hasTypedCall(const json::Value& value) {
 }
 
 /// Encodes the tree of `text`, without a type byte.
-EncodedPayload encodePayloadText(const PayloadText& text, const PayloadCodec& codec,
-                                 const PayloadSource& source) {
+SourceResult<EncodedPayload> encodePayloadText(const PayloadText& text, const PayloadCodec& codec,
+                                               const PayloadSource& source) {
     json::Value& tree = *text.tree();
     EncodedValue encoded;
     if (containsKeyMask(source.text)) {
@@ -325,11 +330,12 @@ EncodedPayload encodePayloadText(const PayloadText& text, const PayloadCodec& co
             isOuterForm ? PayloadForm::Outer : PayloadForm::Typed);
     }
     if (encoded.error.empty()) {
-        return {.bytes = std::move(encoded.bytes), .warning = std::move(encoded.warning)};
+        return EncodedPayload{.bytes = std::move(encoded.bytes),
+                              .warning = std::move(encoded.warning)};
     }
-    return makeLocatedError(
+    return std::unexpected(makeLocatedError(
         encoded.error, source.text,
-        findValueOffset(tree, text.span(), encoded.invalid).value_or(text.span().begin));
+        findValueOffset(tree, text.span(), encoded.invalid).value_or(text.span().begin)));
 }
 
 /// Returns the last protobuf field whose key starts at or before `offset`, or null.
@@ -369,7 +375,7 @@ void addFieldReadings(base::BytesView bytes, const PayloadSource& source, std::s
         PayloadSource other = source;
         other.text =
             json::write(*text.tree(), isIndented ? json::Layout::Indented : json::Layout::Compact);
-        if (reading != original && base::equal(encodePayload(other).bytes, bytes)) {
+        if (reading != original && encodesTo(other, bytes)) {
             const std::string name = '"' + reading.key + "\": " + json::write(reading);
             readings.push_back(
                 {base::verbatim(base::truncateText(name, kMaxQuotedBytes)), std::move(other)});
@@ -393,7 +399,7 @@ bool isWideNotation(std::string_view text) {
 /// Returns an empty phrase unless the text has a known call in a form that cannot be sent.
 base::Phrase describeMistypedCall(const PayloadText& parsed, std::string_view text) {
     if (parsed.hasMisspelledCall()) {
-        return parsed.describeSyntaxError().error;
+        return parsed.describeSyntaxError().text;
     }
     if (const std::optional<TypedCall> call = parsed.findFirstCall(); call && call->isField) {
         return base::phrase(
@@ -409,21 +415,22 @@ base::Phrase describeMistypedCall(const PayloadText& parsed, std::string_view te
 }
 
 /// Returns the source of text that names no format, and for which none is selected.
-base::Result<PayloadSource> readUnnamedText(const PayloadText& parsed, PayloadSource literal) {
+SourceResult<PayloadSource> readUnnamedText(const PayloadText& parsed, PayloadSource literal) {
     if (const base::Phrase mistake = describeMistypedCall(parsed, literal.text); !mistake.empty()) {
-        return base::Error{
-            base::phrase("{0}. To send the input unchanged, select the text format", mistake)};
+        return std::unexpected(SourceError{
+            base::phrase("{0}. To send the input unchanged, select the text format", mistake)});
     }
     if (parsed.resemblesNotation()) {
         if (parsed.tree() == nullptr) {
-            return base::Error{parsed.describeSyntaxError().error};
+            return std::unexpected(parsed.describeSyntaxError());
         }
-        return base::Error{base::phrase(
-            "Cannot send the payload: its notation names no format. Select the format")};
+        return std::unexpected(SourceError{base::phrase(
+            "Cannot send the payload: its notation names no format. Select the format")});
     }
     if (containsKeyMask(literal.text)) {
-        return base::Error{base::phrase(
-            "Cannot send a masked gossip key. To send a row of asterisks, select the text format")};
+        return std::unexpected(
+            SourceError{base::phrase("Cannot send a masked gossip key. To send a row of asterisks, "
+                                     "select the text format")});
     }
     return literal;
 }
@@ -439,18 +446,18 @@ std::optional<Syntax> parseSyntaxName(std::string_view name) {
     return codec == nullptr ? std::nullopt : std::optional(codec->syntax);
 }
 
-EncodedPayload encodePayload(const PayloadSource& source) {
+SourceResult<EncodedPayload> encodePayload(const PayloadSource& source) {
     Syntax syntax = source.syntax;
     std::optional<std::uint8_t> typeByte = source.typeByte;
-    EncodedPayload result;
+    SourceResult<EncodedPayload> result;
     if (syntax == Syntax::Text) {
-        result.bytes = base::toBytes(source.text);
+        result->bytes = base::toBytes(source.text);
     } else if (syntax == Syntax::Hex) {
         result = encodeHexText(source.text);
     } else {
         const PayloadText text(source.text);
         if (text.tree() == nullptr) {
-            return text.describeSyntaxError();
+            return std::unexpected(text.describeSyntaxError());
         }
         if (text.codec() != nullptr) {
             syntax = text.codec()->syntax;
@@ -460,19 +467,18 @@ EncodedPayload encodePayload(const PayloadSource& source) {
         }
         result = encodePayloadText(text, findPayloadCodec(syntax), source);
     }
+    if (!result) {
+        return result;
+    }
     // The protobuf "{}" also has no bytes, but the user has entered that message.
-    const bool isEmptyInput = result.bytes.empty() && syntax != Syntax::Protobuf;
-    if (typeByte && result.error.empty() && !isEmptyInput) {
-        result.bytes.insert(result.bytes.begin(), *typeByte);
+    const bool isEmptyInput = result->bytes.empty() && syntax != Syntax::Protobuf;
+    if (typeByte && !isEmptyInput) {
+        result->bytes.insert(result->bytes.begin(), *typeByte);
     }
     return result;
 }
 
-base::Phrase describeResizedField(const PayloadSource& source) {
-    return encodePayload(source).warning;
-}
-
-base::Result<PayloadSource> readPayloadSource(const std::string& text,
+SourceResult<PayloadSource> readPayloadSource(const std::string& text,
                                               const SourceOptions& options) {
     const DecodedPayload sample = decodePayload(options.sample, PayloadForm::Typed);
     PayloadSource source{options.syntax.value_or(Syntax::Text), text, options.typeByte};
@@ -499,12 +505,12 @@ base::Result<PayloadSource> readPayloadSource(const std::string& text,
         return source;
     }
     if (named != nullptr && options.syntax.value_or(named->syntax) != named->syntax) {
-        return base::Error{
-            base::phrase("Invalid format: the payload names the format {0}", named->id)};
+        return std::unexpected(SourceError{
+            base::phrase("Invalid format: the payload names the format {0}", named->id)});
     }
     if (parsed.typeByte() && options.typeByte && parsed.typeByte() != options.typeByte) {
-        return base::Error{base::phrase("Invalid type byte: the payload has the type byte {0}",
-                                        int{*parsed.typeByte()})};
+        return std::unexpected(SourceError{base::phrase(
+            "Invalid type byte: the payload has the type byte {0}", int{*parsed.typeByte()})});
     }
     source.typeByte = parsed.typeByte() ? parsed.typeByte() : options.typeByte;
     if (named == nullptr) {
@@ -516,9 +522,9 @@ base::Result<PayloadSource> readPayloadSource(const std::string& text,
     }
     // These syntaxes take the argument itself as their text.
     source.text = parsed.tree()->text;
-    const EncodedPayload encoded = encodePayloadText(parsed, *named, {named->syntax, text});
-    if (!encoded.error.empty()) {
-        return base::Error{encoded.error};
+    const auto encoded = encodePayloadText(parsed, *named, {named->syntax, text});
+    if (!encoded) {
+        return std::unexpected(encoded.error());
     }
     return source;
 }
@@ -598,9 +604,8 @@ PayloadSource indentSource(PayloadSource source) {
     }
     PayloadSource indented = source;
     indented.text = json::write(*parsed.value, json::Layout::Indented);
-    const EncodedPayload encoded = encodePayload(indented);
-    return encoded.error.empty() && encoded.bytes == encodePayload(source).bytes ? indented
-                                                                                 : source;
+    const auto encoded = encodePayload(source);
+    return encoded && encodesTo(indented, encoded->bytes) ? indented : source;
 }
 
 }  // namespace swimscope::payload

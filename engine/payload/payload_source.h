@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,7 +10,6 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/phrase.h"
-#include "engine/common/base/result.h"
 
 /// Converts between a payload and the text that a user edits, for the GUI and the CLI. All
 /// functions accept untrusted input and are thread-safe.
@@ -51,16 +51,20 @@ std::optional<PayloadSource::Syntax> parseSyntaxName(std::string_view name);
 
 struct EncodedPayload {
     base::Bytes bytes{};
-    /// Empty if the source is valid. Includes the line and column of `errorOffset`.
-    base::Phrase error{};
-    /// A byte offset in the text of the source, or its size if the text is incomplete.
-    std::optional<std::size_t> errorOffset{};
     /// Names the first field with opaque content whose size differs from that in the sample.
     base::Phrase warning{};
 };
-EncodedPayload encodePayload(const PayloadSource& source);
-/// Returns the warning of encodePayload().
-base::Phrase describeResizedField(const PayloadSource& source);
+/// The reason why a source cannot be encoded.
+struct SourceError {
+    /// Includes the line and column of `offset`.
+    base::Phrase text;
+    /// A byte offset in the text of the source, or its size if the text is incomplete.
+    std::optional<std::size_t> offset{};
+};
+template <typename Value>
+using SourceResult = std::expected<Value, SourceError>;
+
+SourceResult<EncodedPayload> encodePayload(const PayloadSource& source);
 
 /// What a user has selected besides the text.
 struct SourceOptions {
@@ -75,7 +79,7 @@ struct SourceOptions {
 ///
 /// Fails for notation without a format, for masked or shortened text without a format, and for text
 /// that contradicts the options. encodePayload() reports all other errors.
-base::Result<PayloadSource> readPayloadSource(const std::string& text,
+SourceResult<PayloadSource> readPayloadSource(const std::string& text,
                                               const SourceOptions& options = {});
 /// Returns true for self-contained text that is not plain, and for a preview with its label.
 bool namesPayloadFormat(std::string_view text);

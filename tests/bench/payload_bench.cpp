@@ -26,11 +26,11 @@ base::Bytes encode(Syntax syntax, std::string text) {
     if (syntax == Syntax::Gob) {
         base::fromHex(kGobSample, source.sample);
     }
-    payload::EncodedPayload encoded = payload::encodePayload(source);
-    if (!encoded.error.empty()) {
-        throw std::runtime_error(encoded.error.english());
+    auto encoded = payload::encodePayload(source);
+    if (!encoded) {
+        throw std::runtime_error(encoded.error().text.english());
     }
-    return std::move(encoded.bytes);
+    return std::move(encoded->bytes);
 }
 
 /// Returns a list of records. If `isNested`, the body of each one is a JSON document.

@@ -13,18 +13,19 @@
 namespace swimscope::fuzz {
 namespace {
 
-using payload::EncodedPayload;
 using payload::PayloadSource;
 
-EncodedPayload encodeSource(const PayloadSource& source) {
-    EncodedPayload encoded = payload::encodePayload(source);
-    require(encoded.errorOffset.value_or(0) <= source.text.size());
-    touch(encoded.error.english());
-    touch(encoded.warning.english());
-    if (encoded.error.empty()) {
-        require(payload::encodePayload(payload::indentSource(source)).bytes == encoded.bytes);
+/// Returns nullopt if the source is invalid.
+std::optional<base::Bytes> encodeSource(const PayloadSource& source) {
+    const auto encoded = payload::encodePayload(source);
+    if (!encoded) {
+        require(encoded.error().offset.value_or(0) <= source.text.size());
+        touch(encoded.error().text.english());
+        return std::nullopt;
     }
-    return encoded;
+    touch(encoded->warning.english());
+    require(payload::encodePayload(payload::indentSource(source))->bytes == encoded->bytes);
+    return encoded->bytes;
 }
 
 /// Returns nullopt if the text is refused.
@@ -34,8 +35,7 @@ std::optional<base::Bytes> encodeTypedText(std::string_view text,
     if (!source) {
         return std::nullopt;
     }
-    EncodedPayload encoded = encodeSource(*source);
-    return encoded.error.empty() ? std::optional(std::move(encoded.bytes)) : std::nullopt;
+    return encodeSource(*source);
 }
 
 void showPayload(base::BytesView bytes) {
@@ -76,17 +76,17 @@ void editPayload(const base::Bytes& bytes) {
                                                 ",",  ":",  "]",   "\n", "1",        "msgpack("};
     constexpr std::size_t kMaxEdits = 8;
     PayloadSource source = payload::toReadableSource(bytes);
-    require(encodeSource(source).bytes == bytes);
+    require(encodeSource(source) == bytes);
     for (const auto& reading :
          payload::listPayloadReadings(bytes, source, source.text.size() / 2)) {
-        require(encodeSource(reading.source).bytes == bytes);
+        require(encodeSource(reading.source) == bytes);
     }
     source = payload::indentSource(std::move(source));
     for (const std::uint8_t byte : base::BytesView(bytes).last(std::min(bytes.size(), kMaxEdits))) {
         PayloadSource edited = source;
         edited.text.replace(source.text.size() * byte / 256, byte % 3,
                             kInsertions[byte % std::size(kInsertions)]);
-        if (encodeSource(edited).error.empty()) {
+        if (encodeSource(edited)) {
             source = std::move(edited);
         }
     }

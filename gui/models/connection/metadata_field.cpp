@@ -84,8 +84,8 @@ base::Bytes setMetadataField(base::BytesView meta, base::BytesView peerMeta, con
     if (base::asText(meta).starts_with(app_protocols::kSwimscopeJsonPrefix)) {
         source.text.replace(0, 1, app_protocols::kSwimscopeJsonPrefix);
     }
-    const payload::EncodedPayload encoded = payload::encodePayload(source);
-    return encoded.error.empty() ? encoded.bytes : base::toBytes(meta);
+    const auto encoded = payload::encodePayload(source);
+    return encoded ? encoded->bytes : base::toBytes(meta);
 }
 
 }  // namespace swimscope::gui

@@ -284,8 +284,11 @@ PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
                                                                      : toLiteralSource(source);
     }
     const bool needsOuterForm = !m_usesFieldNotation && !source.sample.empty();
-    const base::Bytes bytes = needsOuterForm ? payload::encodePayload(source).bytes : base::Bytes();
-    std::optional<Source> shown = payload::toOuterSource(bytes);
+    std::optional<Source> shown;
+    if (needsOuterForm) {
+        const auto encoded = payload::encodePayload(source);
+        shown = encoded ? payload::toOuterSource(encoded->bytes) : std::nullopt;
+    }
     if (!shown || shown->syntax != source.syntax || shown->typeByte != source.typeByte) {
         shown = source;
     }
@@ -341,9 +344,9 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
     const bool namesFormat = canBeNotation && payload::namesPayloadFormat(input.text);
     Source source = input;
     if (namesFormat || (canBeNotation && isTextView)) {
-        const base::Result<Source> read = payload::readPayloadSource(input.text);
+        const auto read = payload::readPayloadSource(input.text);
         if (!read) {
-            content.error = translatePhrase(read.error().phrase());
+            content.error = translatePhrase(read.error().text);
             return content;
         }
         if (namesFormat) {
@@ -352,11 +355,13 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
             content.namedSyntax = read->syntax;
         }
     }
-    const payload::EncodedPayload encoded = payload::encodePayload(source);
-    content.bytes = toByteArray(encoded.bytes);
-    content.error = translatePhrase(encoded.error);
-    content.errorOffset = encoded.errorOffset;
-    content.warning = translatePhrase(encoded.warning);
+    if (const auto encoded = payload::encodePayload(source)) {
+        content.bytes = toByteArray(encoded->bytes);
+        content.warning = translatePhrase(encoded->warning);
+    } else {
+        content.error = translatePhrase(encoded.error().text);
+        content.errorOffset = encoded.error().offset;
+    }
     return content;
 }
 

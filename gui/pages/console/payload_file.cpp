@@ -19,16 +19,16 @@ PayloadFile::Content encodeFileNotation(const QByteArray& bytes) {
     const std::string text = bytes.toStdString();
     const auto source = payload::readPayloadSource(text);
     if (!source) {
-        return {.error = translatePhrase(source.error().phrase()), .hasNotation = true};
+        return {.error = translatePhrase(source.error().text), .hasNotation = true};
     }
     if (source->syntax == payload::PayloadSource::Syntax::Text && source->text == text) {
         return {.bytes = bytes};
     }
-    const payload::EncodedPayload encoded = payload::encodePayload(*source);
-    if (!encoded.error.empty()) {
-        return {.error = translatePhrase(encoded.error), .hasNotation = true};
+    const auto encoded = payload::encodePayload(*source);
+    if (!encoded) {
+        return {.error = translatePhrase(encoded.error().text), .hasNotation = true};
     }
-    return {.bytes = toByteArray(encoded.bytes), .hasNotation = true, .format = source->syntax};
+    return {.bytes = toByteArray(encoded->bytes), .hasNotation = true, .format = source->syntax};
 }
 
 }  // namespace

@@ -13,13 +13,12 @@ namespace {
 
 /// Returns the bytes that `send` would send, or its error.
 std::string sendTypedInput(const std::string& text, const SourceOptions& options = {}) {
-    const base::Result<PayloadSource> source = readPayloadSource(text, options);
+    const auto source = readPayloadSource(text, options);
     if (!source) {
-        return source.error().phrase().english();
+        return source.error().text.english();
     }
-    const EncodedPayload encoded = encodePayload(*source);
-    return encoded.error.empty() ? std::string(base::asText(encoded.bytes))
-                                 : encoded.error.english();
+    const auto encoded = encodePayload(*source);
+    return encoded ? std::string(base::asText(encoded->bytes)) : encoded.error().text.english();
 }
 
 void expectRefusedUnlessText(const std::string& text, const std::string& reason) {

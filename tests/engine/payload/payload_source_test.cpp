@@ -15,37 +15,38 @@ PayloadSource toJsonOrHexSource(base::BytesView bytes) {
 }
 
 PayloadSource openHexPayload(const char* hex) {
-    return toJsonOrHexSource(encodePayload({SourceSyntax::Hex, hex}).bytes);
+    return toJsonOrHexSource(encodePayload({SourceSyntax::Hex, hex})->bytes);
 }
 
 /// Returns the payload in hex after its text was replaced, or the error.
 std::string editHexPayload(const std::string& hex, const std::string& text) {
     PayloadSource source = openHexPayload(hex.c_str());
     source.text = text;
-    const EncodedPayload encoded = encodePayload(source);
-    return encoded.error.empty() ? base::toHex(encoded.bytes) : encoded.error.english();
+    const auto encoded = encodePayload(source);
+    return encoded ? base::toHex(encoded->bytes) : encoded.error().text.english();
 }
 
 TEST(PayloadSource, EncodesJsonAsMsgpackAfterTheTypeByte) {
     const PayloadSource source{
         SourceSyntax::Msgpack,
         R"({"b": [1, -1, 200, 1.0, 18446744073709551615], "a": [true, null]})", 0};
-    EXPECT_EQ(base::toHex(encodePayload(source).bytes),
+    EXPECT_EQ(base::toHex(encodePayload(source)->bytes),
               "0082a1629501ffccc8cb3ff0000000000000cfffffffffffffffffa16192c3c0");
 }
 
 TEST(PayloadSource, EmptyInputNeverBecomesATypeByte) {
     for (const PayloadCodec& codec : listPayloadCodecs()) {
-        EXPECT_TRUE(encodePayload({codec.syntax, "", 7}).bytes.empty()) << codec.id;
+        const auto encoded = encodePayload({codec.syntax, "", 7});
+        EXPECT_TRUE(!encoded || encoded->bytes.empty()) << codec.id;
     }
-    EXPECT_TRUE(encodePayload({SourceSyntax::Hex, " \n", 7}).bytes.empty());
-    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "07"}).bytes, base::Bytes{7});
-    EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, "{}", 7}).bytes, base::Bytes{7});
+    EXPECT_TRUE(encodePayload({SourceSyntax::Hex, " \n", 7})->bytes.empty());
+    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "07"})->bytes, base::Bytes{7});
+    EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, "{}", 7})->bytes, base::Bytes{7});
 }
 
 TEST(PayloadSource, LocatesInvalidInput) {
     const auto error = [](SourceSyntax syntax, const std::string& text) {
-        return encodePayload({syntax, text}).error.english();
+        return encodePayload({syntax, text}).error().text.english();
     };
     EXPECT_EQ(error(SourceSyntax::Json, "{\n\"节点\": x}"), "Invalid JSON at line 2, column 7");
     EXPECT_EQ(error(SourceSyntax::Json, "[1"),
@@ -56,16 +57,16 @@ TEST(PayloadSource, LocatesInvalidInput) {
     EXPECT_EQ(error(SourceSyntax::Msgpack, std::string(100'000, '[')),
               "Invalid JSON: too many values or nested levels");
     const std::string nested = R"({"1": "a\"]", "2": [{}, {"3:bytes": "f"}]})";
-    EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, nested}).errorOffset, nested.find("\"3:"));
-    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 2 03"}).errorOffset, 3u);
-    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 0x"}).errorOffset, 4u);
+    EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, nested}).error().offset, nested.find("\"3:"));
+    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 2 03"}).error().offset, 3u);
+    EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 0x"}).error().offset, 4u);
 }
 
 TEST(PayloadSource, KeepsTheNumberTypesOfMsgpack) {
     const char* hex = "0183a169d100c8a175ccc8a166cb4000000000000000";
     const PayloadSource source = openHexPayload(hex);
     EXPECT_EQ(source.text, R"({"i":200,"u":200,"f":2.0})");
-    EXPECT_EQ(base::toHex(encodePayload(source).bytes), hex);
+    EXPECT_EQ(base::toHex(encodePayload(source)->bytes), hex);
 }
 
 TEST(PayloadSource, RestoresTheBytesOfProtobuf) {
@@ -80,7 +81,7 @@ TEST(PayloadSource, RestoresTheBytesOfProtobuf) {
              {"0a03088100", R"({"1:bytes":"088100"})"}}) {
         const PayloadSource source = openHexPayload(hex.c_str());
         EXPECT_EQ(source.text, text);
-        EXPECT_EQ(base::toHex(encodePayload(source).bytes), hex);
+        EXPECT_EQ(base::toHex(encodePayload(source)->bytes), hex);
     }
 }
 
@@ -92,11 +93,11 @@ TEST(PayloadSource, PrefersALengthPrefixToFieldsOutOfOrder) {
 TEST(PayloadSource, WritesTheProtobufTypesThatCannotBeGuessed) {
     const PayloadSource source{SourceSyntax::Protobuf,
                                R"({"1:sint":-2,"2:packed":[1,300],"3":true,"4:fixed32":-1})"};
-    EXPECT_EQ(base::toHex(encodePayload(source).bytes), "0803120301ac02180125ffffffff");
+    EXPECT_EQ(base::toHex(encodePayload(source)->bytes), "0803120301ac02180125ffffffff");
     for (const char* text :
          {R"({"1":1.5})", R"({"id":1})", R"({"0":1})", R"({"1:int":1})", R"({"1":[[1]]})", "[1]",
           R"({"1":null})", R"({"1:bytes":"f"})", R"({"1:float":1e39})", R"({"1:packed":1})"}) {
-        EXPECT_FALSE(encodePayload({SourceSyntax::Protobuf, text}).error.empty()) << text;
+        EXPECT_FALSE(encodePayload({SourceSyntax::Protobuf, text}).has_value()) << text;
     }
 }
 
@@ -113,11 +114,11 @@ TEST(PayloadSource, WritesGobWithTheTypesOfASample) {
          {R"({"Y":1,"Z":1})", R"({"Y":1,"X":1.5})", R"({"Y":1,"X":9223372036854775808})"}) {
         EXPECT_TRUE(editHexPayload(sample, text).ends_with("(line 1, column 8)")) << text;
     }
-    EXPECT_FALSE(encodePayload({SourceSyntax::Gob, "{}"}).error.empty());
+    EXPECT_FALSE(encodePayload({SourceSyntax::Gob, "{}"}).has_value());
 }
 
 TEST(PayloadSource, NamesGobWithoutItsTypes) {
-    const base::Bytes value = encodePayload({SourceSyntax::Hex, kGobPointValue}).bytes;
+    const base::Bytes value = encodePayload({SourceSyntax::Hex, kGobPointValue})->bytes;
     EXPECT_EQ(decodePayload(value).describeFormat().english(),
               "gob without type definitions (guess)");
     EXPECT_EQ(toJsonOrHexSource(value).syntax, SourceSyntax::Hex);
@@ -126,16 +127,17 @@ TEST(PayloadSource, NamesGobWithoutItsTypes) {
 TEST(PayloadSource, KeepsTheValuesOfEveryPayloadWithOneChangedByte) {
     for (const std::string& hex :
          {kGobPointTypes + kGobPointValue, std::string("0a0361626311000000000000f83f1a020801")}) {
-        const base::Bytes original = encodePayload({SourceSyntax::Hex, hex}).bytes;
+        const base::Bytes original = encodePayload({SourceSyntax::Hex, hex})->bytes;
         for (std::size_t change = 0; change < 256 * original.size(); ++change) {
             base::Bytes bytes = original;
             bytes[change / 256] = static_cast<std::uint8_t>(change);
             const PayloadSource source = toJsonOrHexSource(bytes);
-            const EncodedPayload encoded = encodePayload(source);
-            if (source.syntax == SourceSyntax::Gob && encoded.error.empty()) {
-                ASSERT_EQ(toJsonOrHexSource(encoded.bytes).text, source.text) << base::toHex(bytes);
+            const auto encoded = encodePayload(source);
+            if (source.syntax == SourceSyntax::Gob && encoded) {
+                ASSERT_EQ(toJsonOrHexSource(encoded->bytes).text, source.text)
+                    << base::toHex(bytes);
             } else if (source.syntax == SourceSyntax::Protobuf) {
-                ASSERT_EQ(encoded.bytes, bytes) << source.text;
+                ASSERT_EQ(encoded->bytes, bytes) << source.text;
             }
         }
     }
@@ -169,7 +171,7 @@ TEST(PayloadSource, KeepsEqualTextWithSeveralTypes) {
 
 TEST(FieldNotation, WorksWithoutASample) {
     const auto encode = [](SourceSyntax syntax, const std::string& text) {
-        return encodePayload({syntax, text}).bytes;
+        return encodePayload({syntax, text})->bytes;
     };
     EXPECT_EQ(base::asText(encode(SourceSyntax::Json,
                                   R"x({"a": base64("\x00\"\r\n节"), "b": "bytes(\"x\")"})x")),
@@ -187,9 +189,9 @@ TEST(FieldNotation, LocatesErrors) {
         {R"([base64("a"])", 11},  {R"([base64(1)])", 8},     {R"({base64("a"): 1})", 1},
         {R"([base64("a)", 10},    {R"([1, bytes("a")])", 4}, {R"([base64("a"), x])", 14}};
     for (const auto& [text, offset] : inputs) {
-        const EncodedPayload encoded = encodePayload({SourceSyntax::Json, text});
-        EXPECT_FALSE(encoded.error.empty()) << text;
-        EXPECT_EQ(encoded.errorOffset, offset) << text;
+        const auto encoded = encodePayload({SourceSyntax::Json, text});
+        EXPECT_FALSE(encoded) << text;
+        EXPECT_EQ(encoded.error().offset, offset) << text;
     }
 }
 
@@ -207,18 +209,18 @@ TEST(FieldNotation, AnEditOfJsonChangesNothingElse) {
     EXPECT_TRUE(source.text.ends_with(R"(  "e": [],
   "Content": base64("$3\r\nSET\r\n$1\r\na\r\n")
 })")) << source.text;
-    EXPECT_TRUE(describeResizedField(source).empty());
+    EXPECT_TRUE(encodePayload(source)->warning.empty());
     source.text.replace(source.text.find("SET"), 3, "APPEND");
-    EXPECT_EQ(base::asText(encodePayload(source).bytes),
+    EXPECT_EQ(base::asText(encodePayload(source)->bytes),
               makePayload("$3\r\nAPPEND\r\n$1\r\na\r\n"));
-    EXPECT_TRUE(describeResizedField(source).english().starts_with(
+    EXPECT_TRUE(encodePayload(source)->warning.english().starts_with(
         "The field \"Content\" had 16 bytes and now has 19."));
 }
 
 TEST(FieldNotation, IndentsReceivedJsonButNotTypedJson) {
     const PayloadSource source = openInEditor(R"({"a" : 1})");
     EXPECT_EQ(source.text, "{\n  \"a\": 1\n}");
-    EXPECT_EQ(base::asText(encodePayload(source).bytes), R"({"a" : 1})");
+    EXPECT_EQ(base::asText(encodePayload(source)->bytes), R"({"a" : 1})");
     EXPECT_EQ(indentSource({SourceSyntax::Json, "[1]"}).text, "[1]");
 }
 
@@ -229,18 +231,18 @@ TEST(FieldNotation, EveryByteOfABinaryFieldSurvivesTheEditor) {
              {"\x92\xc4\x11" + field + "\xa1x", "\x81\xa1k\xb1" + field, "\x12\x11" + field}) {
             const PayloadSource source = openInEditor(payload);
             ASSERT_NE(source.text.find("(\"\\xffsensors"), std::string::npos) << source.text;
-            ASSERT_EQ(base::asText(encodePayload(source).bytes), payload) << source.text;
+            ASSERT_EQ(base::asText(encodePayload(source)->bytes), payload) << source.text;
         }
     }
 }
 
 TEST(PayloadSource, EveryOtherReadingHasTheSameBytes) {
     const auto listTexts = [](const char* hex, std::string_view cursor) {
-        const base::Bytes bytes = encodePayload({SourceSyntax::Hex, hex}).bytes;
+        const base::Bytes bytes = encodePayload({SourceSyntax::Hex, hex})->bytes;
         const PayloadSource shown = toJsonOrHexSource(bytes);
         std::string texts;
         for (const auto& reading : listPayloadReadings(bytes, shown, shown.text.find(cursor))) {
-            EXPECT_EQ(encodePayload(reading.source).bytes, bytes) << reading.source.text;
+            EXPECT_EQ(encodePayload(reading.source)->bytes, bytes) << reading.source.text;
             texts += reading.source.text;
         }
         return texts;

@@ -22,30 +22,29 @@ std::string showBase64(std::string_view content) {
 }
 
 std::string showHexPayload(const char* hex) {
-    return showFields(encodePayload({PayloadSource::Syntax::Hex, hex}).bytes);
+    return showFields(encodePayload({PayloadSource::Syntax::Hex, hex})->bytes);
 }
 
 base::Bytes parseTreeHex(const std::string& hex) {
-    return encodePayload({PayloadSource::Syntax::Hex, hex}).bytes;
+    return encodePayload({PayloadSource::Syntax::Hex, hex})->bytes;
 }
 
 /// Returns the payload in hex, or the error.
 std::string sendText(const std::string& text, const SourceOptions& options = {}) {
-    const base::Result<PayloadSource> source = readPayloadSource(text, options);
+    const auto source = readPayloadSource(text, options);
     if (!source) {
-        return source.error().phrase().english();
+        return source.error().text.english();
     }
-    const EncodedPayload encoded = encodePayload(*source);
-    return encoded.error.empty() ? base::toHex(encoded.bytes) : encoded.error.english();
+    const auto encoded = encodePayload(*source);
+    return encoded ? base::toHex(encoded->bytes) : encoded.error().text.english();
 }
 
 /// Replaces `from` in the editor's text, and returns the payload or the error.
 std::string editTree(std::string_view payload, std::string_view from, std::string_view to) {
     PayloadSource source = indentSource(toJsonSource(base::asBytes(payload)).value());
     source.text.replace(source.text.find(from), from.size(), to);
-    const EncodedPayload encoded = encodePayload(source);
-    return encoded.error.empty() ? std::string(base::asText(encoded.bytes))
-                                 : encoded.error.english();
+    const auto encoded = encodePayload(source);
+    return encoded ? std::string(base::asText(encoded->bytes)) : encoded.error().text.english();
 }
 
 TEST(PayloadTree, CopiedTextAndPreviewsRestoreEveryType) {
@@ -163,7 +162,7 @@ TEST(PayloadTree, AnEditOfGobLeavesTheDefinitionsOfInterfacesInPlace) {
     // The removed element contained the definition that the remaining one needs.
     PayloadSource source = toJsonSource(base::asBytes(payload)).value();
     source.text = R"({"Op":[{"type":"main.P","value":{"X":2}}],"N":3})";
-    EXPECT_EQ(showFields(encodePayload(source).bytes), source.text);
+    EXPECT_EQ(showFields(encodePayload(source)->bytes), source.text);
 }
 
 TEST(PayloadTree, ASampleSuppliesTheTypesOfTheOuterForm) {
@@ -240,9 +239,9 @@ TEST(PayloadTree, NeverRevealAKnownKey) {
     EXPECT_FALSE(base::containsKnownKey(source.text));
     // The sample supplies the key of an unedited field.
     source.text.insert(1, "1,");
-    EXPECT_EQ(base::asText(encodePayload(source).bytes), "[1," + payload.substr(1));
+    EXPECT_EQ(base::asText(encodePayload(source)->bytes), "[1," + payload.substr(1));
     source.text.replace(source.text.find("x="), 1, "y");
-    EXPECT_TRUE(encodePayload(source).error.english().starts_with("Cannot send a masked"));
+    EXPECT_TRUE(encodePayload(source).error().text.english().starts_with("Cannot send a masked"));
     EXPECT_TRUE(
         sendText(toSelfContainedText(base::asBytes(payload))).starts_with("Cannot send a masked"));
     EXPECT_FALSE(

@@ -28,9 +28,9 @@ std::string show(const std::string& view, base::BytesView payload) {
 }
 
 std::string encode(const payload::PayloadSource& source) {
-    const payload::EncodedPayload encoded = payload::encodePayload(source);
-    return encoded.error.empty() ? "ok " + base::toHex(encoded.bytes)
-                                 : "error " + encoded.error.english();
+    const auto encoded = payload::encodePayload(source);
+    return encoded ? "ok " + base::toHex(encoded->bytes)
+                   : "error " + encoded.error().text.english();
 }
 
 std::string encodeText(const std::string& view, const base::Bytes& sample, std::string text) {
@@ -40,7 +40,7 @@ std::string encodeText(const std::string& view, const base::Bytes& sample, std::
         return encode(source);
     }
     const auto source = payload::readPayloadSource(std::move(text), {.sample = sample});
-    return source ? encode(*source) : "error " + source.error().text;
+    return source ? encode(*source) : "error " + source.error().text.english();
 }
 
 }  // namespace

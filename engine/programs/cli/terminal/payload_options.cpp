@@ -36,13 +36,13 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
 base::Result<base::Bytes> PayloadOptions::encode(const std::string& text) const {
     const auto input = payload::readPayloadSource(text, source);
     if (!input) {
-        return input.error();
+        return base::Error{input.error().text};
     }
-    payload::EncodedPayload encoded = payload::encodePayload(*input);
-    if (!encoded.error.empty()) {
-        return base::Error{encoded.error};
+    auto encoded = payload::encodePayload(*input);
+    if (!encoded) {
+        return base::Error{encoded.error().text};
     }
-    return std::move(encoded.bytes);
+    return std::move(encoded->bytes);
 }
 
 }  // namespace swimscope::cli

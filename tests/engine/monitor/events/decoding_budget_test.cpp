@@ -108,7 +108,7 @@ TEST(DecodingBudget, SparseGobStaysEditableWithoutItsZeros) {
     const auto source = payload::toJsonSource(base::asBytes(payload));
     ASSERT_TRUE(source);
     EXPECT_TRUE(source->text.starts_with(R"({"Shards":[{"Field1":2.0},{"Field1":2.0},)"));
-    EXPECT_EQ(payload::toJsonSource(payload::encodePayload(*source).bytes)->text, source->text);
+    EXPECT_EQ(payload::toJsonSource(payload::encodePayload(*source)->bytes)->text, source->text);
 }
 
 }  // namespace
