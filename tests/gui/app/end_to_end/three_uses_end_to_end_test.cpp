@@ -14,6 +14,7 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QTimer>
+#include <optional>
 
 #include "gui/app/controllers/connection_controller.h"
 #include "gui/lab/lab_window.h"
@@ -39,7 +40,7 @@ class ThreeUsesEndToEndTest : public QObject {
     /// The value of each control, by the path of object names.
     using Controls = QMap<QString, QString>;
 
-    QTemporaryDir m_historyFolder;
+    std::optional<QTemporaryDir> m_historyFolder;
     Script m_script;
     std::unique_ptr<WindowFixture> m_app;
     /// The controls at the start of the first use.
@@ -67,7 +68,7 @@ class ThreeUsesEndToEndTest : public QObject {
     }
     void openWindow() {
         m_app->open();
-        bridge().recorder().setFolder(m_historyFolder.path());
+        bridge().recorder().setFolder(m_historyFolder->path());
         m_app->window->resize(1280, 720);
     }
     void observe() {
@@ -185,15 +186,7 @@ class ThreeUsesEndToEndTest : public QObject {
         m_app->window->showTab(Tab::Cluster);
     }
 
-private Q_SLOTS:
-    void initTestCase() {
-        ThemeNotifier::instance().apply(ThemeChoice::Light);
-        m_app = std::make_unique<WindowFixture>(WindowFixture::Closed{});
-        openWindow();
-    }
-    void cleanupTestCase() { m_app.reset(); }
-
-    void observesJoinsAndSends() {
+    void observeJoinAndSend() {
         observe();
         m_initial = readControls();
         m_app->find<NodeTableView>("nodeTable").setColumnShown(NodeTableModel::Address, false);
@@ -215,7 +208,7 @@ private Q_SLOTS:
         leaveTraces();
     }
 
-    void startsANewCluster() {
+    void startNewCluster() {
         goToStartPage();
         confirm("newClusterStart", [this] { click("welcomeCreate"); });
         QCOMPARE(bridge().nodes().totalCount(), 1);
@@ -224,7 +217,7 @@ private Q_SLOTS:
         leaveTraces();
     }
 
-    void runsTheDemoOnAProjector() {
+    void runDemoOnProjector() {
         goToStartPage();
         click("welcomeDemo");
         m_app->advance();
@@ -257,7 +250,7 @@ private Q_SLOTS:
         verifyNoTraces();
     }
 
-    void opensALessonAndQuitsInProjectorMode() {
+    void openLessonAndQuitInProjectorMode() {
         click("learnButton");
         LabWindow& lab = *m_app->window->lab().window();
         lab.findChild<QAbstractButton*>("contentsLesson1")->click();
@@ -272,7 +265,7 @@ private Q_SLOTS:
         m_app->close();
     }
 
-    void keepsOnlySavedSettingsAcrossARestart() {
+    void restartAndObserve() {
         openWindow();
         QVERIFY(!m_app->window->isFullScreen() && m_app->window->menuBar()->isVisible());
         QCOMPARE(&theme(), &Theme::light());
@@ -287,7 +280,7 @@ private Q_SLOTS:
         QVERIFY(m_app->find<QTableView>("nodeTable").isColumnHidden(NodeTableModel::Address));
     }
 
-    void sendsASavedMessageAndKeepsItsRowAcrossReconnections() {
+    void sendSavedMessageAndReconnect() {
         chooseSavedMessageItem("greeting");
         QCOMPARE(recipients(), "db-1");
         m_app->advance();
@@ -302,7 +295,27 @@ private Q_SLOTS:
         QCOMPARE(recipients(), "db-1");
     }
 
+private Q_SLOTS:
+    void init() {
+        ThemeNotifier::instance().apply(ThemeChoice::Light);
+        m_historyFolder.emplace();
+        m_app = std::make_unique<WindowFixture>(WindowFixture::Closed{});
+        openWindow();
+    }
+    void cleanup() { m_app.reset(); }
+
+    void carriesOnlySavedSettingsFromUseToUse() {
+        using Test = ThreeUsesEndToEndTest;
+        for (const auto use : {&Test::observeJoinAndSend, &Test::startNewCluster,
+                               &Test::runDemoOnProjector, &Test::openLessonAndQuitInProjectorMode,
+                               &Test::restartAndObserve, &Test::sendSavedMessageAndReconnect}) {
+            (this->*use)();
+            QVERIFY(!QTest::currentTestFailed());
+        }
+    }
+
     void filtersAndSendsByATagAsTheTableShowsIt() {
+        observe();
         FilterBar& filter = *m_app->find<QWidget>("nodesView").findChild<FilterBar*>();
         filter.setText("zone=a");
         QTRY_COMPARE(bridge().nodes().rowCount(), 2);
@@ -314,6 +327,7 @@ private Q_SLOTS:
     }
 
     void keepsADeadNodeOnTopUntilItsIncidentIsAcknowledged() {
+        observe();
         m_app->cluster.kill("web-2");
         m_app->advance(std::chrono::minutes(7));
         QCOMPARE(bridge().nodes().findRow("web-2"), 0);
@@ -328,6 +342,9 @@ private Q_SLOTS:
     }
 
     void clearsRecipientsAndMessagesForANewClusterAtTheSameAddress() {
+        observe();
+        sendToFilter("name~db-1", "hello");
+        QCOMPARE(countMessages("hello"), 1);
         m_app->window->selectNode("db-1");
         const QString nodeView = pages().inspector().currentView().objectName();
         bridge().setSessionFactory(
@@ -347,8 +364,6 @@ private Q_SLOTS:
     }
 
     void keepsADraftedQueryAcrossModesAndReconnections() {
-        m_app->close();
-        openWindow();
         m_app->cluster.reset({.isSerf = true});
         observe();
         setMode(AccessMode::Join);
@@ -368,4 +383,5 @@ private Q_SLOTS:
 };
 
 SWIMSCOPE_GUI_TEST(ThreeUsesEndToEndTest)
+
 #include "three_uses_end_to_end_test.moc"
