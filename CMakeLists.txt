@@ -14,8 +14,8 @@ elseif(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
 option(SWIMSCOPE_BENCH "Build the Google Benchmark programs" OFF)
-option(SWIMSCOPE_FAST_CORE "Compile the protocol core with -O2 in a debug build" OFF)
-option(SWIMSCOPE_PCH "Precompile the standard library and Qt headers" OFF)
+option(SWIMSCOPE_QUICK "Omit the slowest optimizations, and compile the tests without any" OFF)
+option(SWIMSCOPE_PCH "Precompile the headers of the standard library, Qt and GoogleTest" OFF)
 option(SWIMSCOPE_WERROR "Treat compiler warnings as errors" OFF)
 option(SWIMSCOPE_FUZZ "Build the libFuzzer targets with fuzzing instrumentation (clang)" OFF)
 set(SWIMSCOPE_NO_UNITY "" CACHE STRING
@@ -68,10 +68,16 @@ target_compile_options(swimscope_build_flags INTERFACE
 target_compile_options(swimscope_build_flags INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<BOOL:${SWIMSCOPE_PROGRAMS}>>:--param=ggc-min-heapsize=1000000>)
 target_include_directories(swimscope_build_flags INTERFACE ${PROJECT_SOURCE_DIR})
-if(SWIMSCOPE_PCH)
-  target_precompile_headers(swimscope_build_flags INTERFACE <algorithm> <chrono> <deque> <filesystem>
-    <functional> <map> <memory> <optional> <set> <span> <sstream> <string> <variant> <vector>)
+# GCC's -O1 without its slowest passes compiles about as fast as -Og. Unlike -Og, it inlines the
+# small functions of the standard library, in which simulations spend their time.
+if(SWIMSCOPE_QUICK AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  set(passes dse forward-propagate if-conversion if-conversion2 inline-functions-called-once ipa-modref
+    move-loop-invariants shrink-wrap thread-jumps tree-bit-ccp tree-dominator-opts tree-dse
+    tree-loop-optimize tree-pta tree-sink)
+  list(TRANSFORM passes PREPEND -fno-)
+  add_compile_options(${passes} --param=max-inline-insns-single=30)
 endif()
+include(packaging/precompiled_headers.cmake)
 
 # In a unity build, compiles a target of the given layer as one unit, which parses each header and
 # instantiates each template only once. The layers in SWIMSCOPE_NO_UNITY are exempt.
@@ -92,6 +98,7 @@ function(swimscope_add_layer name)
   set_target_properties(swimscope_${name} PROPERTIES LINKER_LANGUAGE CXX)
   swimscope_use_one_unit(swimscope_${name} ${name})
   target_link_libraries(swimscope_${name} PUBLIC swimscope_build_flags ${LAYER_LINKS})
+  swimscope_use_pch(standard swimscope_${name})
 endfunction()
 
 add_subdirectory(engine)

@@ -35,10 +35,3 @@ foreach(folder ${folders})
   add_subdirectory(${folder})
 endforeach()
 set(SWIMSCOPE_LAYER_FOLDERS ${folders} PARENT_SCOPE)
-
-# These layers run for every packet and every simulated event.
-if(SWIMSCOPE_FAST_CORE)
-  foreach(layer base msgpack wire io swim)
-    target_compile_options(swimscope_${layer} PRIVATE -O2)
-  endforeach()
-endif()

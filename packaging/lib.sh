@@ -11,6 +11,8 @@ cd "$root"
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1
 # Avoids a second preprocessor run on a cache miss.
 export CCACHE_DEPEND=1
+# Without these, ccache ignores every unit that uses a precompiled header.
+export CCACHE_SLOPPINESS=pch_defines,time_macros
 
 # Debian package names, valid for Debian 12 and 13. A name that ends in "?" is installed only if the
 # release has such a package.

@@ -1,6 +1,18 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# The bodies of tests are long and run once.
+if(SWIMSCOPE_QUICK)
+  add_compile_options(-O0 -fstack-reuse=none)
+  # A linker keeps the first copy of an inline function, which must be the engine's optimized one.
+  # Unlike GNU ld, mold accepts an archive before the objects that need it.
+  if(SWIMSCOPE_HAS_MOLD AND CMAKE_BUILD_TYPE STREQUAL Debug)
+    string(REPLACE " <OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+    string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
+  endif()
+endif()
+swimscope_add_pch(gtest HEADERS <gmock/gmock.h> <gtest/gtest.h> LINKS GTest::gtest)
+
 # Plain `ctest` runs the default suite. A test with CONFIGURATIONS full also needs `ctest -C full`.
 # See docs/internals/testing.md.
 
@@ -11,6 +23,15 @@ configure_file(support/fonts.conf.in fonts-noto.conf @ONLY)
 configure_file(support/environment.cmake.in environment.cmake @ONLY)
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
   ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
+
+# Restores the optimization for simulations and other code in which tests spend their time. A
+# precompiled header keeps its own level, so `headers` must be a set of the programs.
+function(swimscope_optimize_test_code headers)
+  swimscope_use_pch(${headers} ${ARGN})
+  if(SWIMSCOPE_QUICK)
+    set_property(TARGET ${ARGN} APPEND PROPERTY COMPILE_OPTIONS -O1)
+  endif()
+endfunction()
 
 # Builds the tests labeled "unit" and the GUI model tests, without the GUI itself or the real peers.
 add_custom_target(unit_tests)
@@ -37,6 +58,7 @@ set(realtime_suites
 # Gives the monitor of a test program all products. A linker would omit the member of an archive.
 add_library(known_products_object OBJECT support/known_products.cpp)
 target_link_libraries(known_products_object PRIVATE swimscope_products)
+swimscope_optimize_test_code(standard known_products_object)
 add_library(known_products INTERFACE)
 target_link_libraries(known_products INTERFACE $<TARGET_OBJECTS:known_products_object> swimscope_products)
 
@@ -64,9 +86,7 @@ foreach(folder ${SWIMSCOPE_LAYER_FOLDERS})
     add_executable(${layer}_test ${sources})
     target_link_libraries(${layer}_test PRIVATE swimscope_${layer} GTest::gtest_main)
     swimscope_use_one_unit(${layer}_test ${layer})
-    if(SWIMSCOPE_PCH)
-      target_precompile_headers(${layer}_test PRIVATE <gtest/gtest.h>)
-    endif()
+    swimscope_use_pch(gtest ${layer}_test)
     target_compile_definitions(${layer}_test PRIVATE
       SWIMSCOPE_VECTORS="${CMAKE_CURRENT_SOURCE_DIR}/vectors"
       SWIMSCOPE_DEMOS="${CMAKE_SOURCE_DIR}/resources/demos")

@@ -10,7 +10,8 @@ endif()
 add_executable(swimscope main.cpp)
 target_link_libraries(swimscope PRIVATE swimscope_gui_app swimscope_products)
 # main.cpp includes no header of Qt.
-set_target_properties(swimscope PROPERTIES AUTOMOC OFF DISABLE_PRECOMPILE_HEADERS ON)
+set_target_properties(swimscope PROPERTIES AUTOMOC OFF)
+swimscope_use_pch(standard swimscope)
 
 # The translations cover all GUI layers and the engine. The English file has only plural forms.
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations)

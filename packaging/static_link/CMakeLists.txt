@@ -87,6 +87,7 @@ endif()
 add_executable(swimscope-node-static $<TARGET_OBJECTS:swimscope-node> no_shared_libraries.cpp
   ${PROJECT_SOURCE_DIR}/engine/programs/cli/terminal/line_editor.cpp)
 set_target_properties(swimscope-node-static PROPERTIES UNITY_BUILD OFF)
+swimscope_use_pch(standard swimscope-node-static)
 add_dependencies(swimscope-node-static ${layers})
 add_dependencies(swimscope_cli_programs swimscope-node-static)
 # Linking the layers by file name omits their dependencies on shared libraries.

@@ -5,6 +5,8 @@ find_package(Qt6 REQUIRED COMPONENTS Test)
 find_program(SWIMSCOPE_XVFB_RUN xvfb-run)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
+swimscope_add_pch(qt_test HEADERS ${SWIMSCOPE_QT_HEADERS} <QSignalSpy> <QTest>
+  LINKS swimscope_qt Qt6::Test)
 
 # --help and --version must work without a display.
 foreach(option help version)
@@ -25,6 +27,7 @@ set(wayland_exit_needs weston)
 
 add_library(gui_test_support STATIC support/simulated_cluster.cpp)
 target_link_libraries(gui_test_support PUBLIC swimscope_gui_models swimscope_sim known_products)
+swimscope_optimize_test_code(qt gui_test_support)
 
 # One program per folder, to avoid linking the engine once per file. Each test class runs in its own
 # process, so that it sees no windows of other tests. Widget tests use a real X server if available,
@@ -44,6 +47,7 @@ foreach(folder models bridge widgets pages lab app)
   add_executable(${program} ${sources} support/test_program.cpp)
   target_link_libraries(${program} PRIVATE ${library} known_products Qt6::Test)
   swimscope_use_one_unit(${program} gui_${folder})
+  swimscope_use_pch(qt_test ${program})
   target_compile_definitions(${program} PRIVATE
     SWIMSCOPE_RESOURCES="${CMAKE_SOURCE_DIR}/resources"
     SWIMSCOPE_VECTORS="${CMAKE_SOURCE_DIR}/tests/vectors")
@@ -111,6 +115,7 @@ if(TARGET swimscope_gui_app)
   add_executable(gui_random_actions_test random_actions/main.cpp random_actions/random_user.cpp
     random_actions/random_faults.cpp random_actions/random_browsing.cpp)
   target_link_libraries(gui_random_actions_test PRIVATE swimscope_gui_app gui_test_support Qt6::Test)
+  swimscope_use_pch(qt_test gui_random_actions_test)
   foreach(seed 1 2 3 4)
     add_test(NAME gui.random_actions.seed_${seed} COMMAND gui_random_actions_test ${seed} 150)
     set_tests_properties(gui.random_actions.seed_${seed} PROPERTIES LABELS gui TIMEOUT 300)

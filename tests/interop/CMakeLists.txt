@@ -75,6 +75,7 @@ target_link_libraries(capture_host PRIVATE swimscope_session known_products nloh
 list(APPEND environment SWIMSCOPE_CAPTURE_HOST=$<TARGET_FILE:capture_host>)
 add_executable(payload_host payload_host/payload_host.cpp)
 target_link_libraries(payload_host PRIVATE swimscope_payload)
+swimscope_optimize_test_code(standard demo_host capture_host payload_host)
 list(APPEND environment SWIMSCOPE_PAYLOAD_HOST=$<TARGET_FILE:payload_host>)
 if(TARGET swimscope-node-static)
   list(APPEND environment SWIMSCOPE_NODE_STATIC=$<TARGET_FILE:swimscope-node-static>)

@@ -89,6 +89,7 @@ file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)
 add_executable(examples_test ${sources})
 target_link_libraries(examples_test PRIVATE swimscope_build_flags GTest::gtest_main)
 target_compile_definitions(examples_test PRIVATE SWIMSCOPE_EXAMPLES="${examples}")
+swimscope_use_pch(gtest examples_test)
 add_dependencies(unit_tests examples_test swimscope_public_library)
 gtest_discover_tests(examples_test TEST_PREFIX "library.examples." DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit LABELS realtime TIMEOUT 300 FIXTURES_REQUIRED example_programs)

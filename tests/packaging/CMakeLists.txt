@@ -27,6 +27,7 @@ set_tests_properties(packaging.translations PROPERTIES LABELS gui TIMEOUT 300)
 # The reference for course_test.py, which runs in the stage "course".
 add_executable(course_driver course_driver.cpp)
 target_link_libraries(course_driver PRIVATE swimscope_course)
+swimscope_optimize_test_code(standard course_driver)
 
 add_test(NAME packaging.wayland CONFIGURATIONS full
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/wayland_tour $<TARGET_FILE:swimscope>)

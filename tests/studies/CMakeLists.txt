@@ -13,6 +13,7 @@ target_link_libraries(swimscope_studies PUBLIC swimscope_lab swimscope_session k
 
 add_executable(swimscope-study main.cpp diagnosis_report.cpp)
 target_link_libraries(swimscope-study PRIVATE swimscope_studies CLI11::CLI11)
+swimscope_optimize_test_code(standard swimscope_studies swimscope-study)
 
 add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.cpp
   partition_series_test.cpp
@@ -21,6 +22,7 @@ add_executable(studies_test chaos_runner_test.cpp incident_test.cpp replay_test.
   papers/study_lifeguard_test.cpp papers/study_report_test.cpp papers/study_swim_test.cpp
   papers/study_test.cpp papers/dissemination_model_test.cpp)
 swimscope_use_one_unit(studies_test studies)
+swimscope_use_pch(gtest studies_test)
 target_link_libraries(studies_test PRIVATE swimscope_studies GTest::gtest_main)
 set(experiments StudySwim.*:StudyLifeguard.*:StudyDissemination.*)
 gtest_discover_tests(studies_test TEST_PREFIX "studies." TEST_FILTER -${experiments} DISCOVERY_TIMEOUT 60

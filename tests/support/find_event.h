@@ -1,5 +1,6 @@
 #pragma once
 
+#include <memory>
 #include <type_traits>
 #include <variant>
 
@@ -7,31 +8,35 @@
 
 namespace swimscope::session {
 
-template <typename Event, typename Variant>
-const Event* findNestedEvent(const Variant& variant) {
-    return std::visit(
-        [](const auto& value) -> const Event* {
-            using Value = std::decay_t<decltype(value)>;
-            if constexpr (std::is_same_v<Value, Event>) {
-                return &value;
-            } else if constexpr (std::is_same_v<Value, std::shared_ptr<const Event>>) {
-                return value.get();
-            } else if constexpr (std::is_same_v<Value, swim::Event> ||
-                                 std::is_same_v<Value, app_protocols::AppEvent> ||
-                                 std::is_same_v<Value, poller::PollerEvent>) {
-                return findNestedEvent<Event>(value);
-            } else {
-                return nullptr;
-            }
-        },
-        variant);
+/// Like std::get_if(), but also returns null if the variant has no such alternative. A visitor
+/// would be compiled for each pair of a wanted type and an alternative.
+template <typename Type, typename... Types>
+const Type* findAlternative(const std::variant<Types...>* variant) {
+    if constexpr ((std::is_same_v<Type, Types> || ...)) {
+        return std::get_if<Type>(variant);
+    } else {
+        return nullptr;
+    }
 }
 
 /// Returns the event of this type from a record, searching nested variants. Null if the type
 /// differs.
 template <typename Event>
 const Event* findEvent(const events::EventRecord& report) {
-    return findNestedEvent<Event>(report.event);
+    const events::SessionEvent* event = &report.event;
+    if (const auto* shared = findAlternative<std::shared_ptr<const Event>>(event)) {
+        return shared->get();
+    }
+    if (const auto* nested = std::get_if<swim::Event>(event)) {
+        return findAlternative<Event>(nested);
+    }
+    if (const auto* nested = std::get_if<app_protocols::AppEvent>(event)) {
+        return findAlternative<Event>(nested);
+    }
+    if (const auto* nested = std::get_if<poller::PollerEvent>(event)) {
+        return findAlternative<Event>(nested);
+    }
+    return findAlternative<Event>(event);
 }
 
 }  // namespace swimscope::session
