@@ -256,7 +256,7 @@ protected:
     RackJournal() : SessionJournal(makeOptions()) {}
 
     static sim::ClusterOptions makeOptions() {
-        sim::ClusterOptions options = test::RecordedCluster::makeOptions(4 * kRackSize);
+        sim::ClusterOptions options = test::RecordedCluster::makeOptions(3 * kRackSize);
         options.meta = [](sim::HostId id) {
             return app_protocols::encodeTagMap(
                 {{"rack", "r" + std::to_string((id - 1) / kRackSize)}});
