@@ -3,6 +3,11 @@ set(CMAKE_AUTORCC ON)
 # moc only reads headers, so it need not wait for the linked libraries.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
+# The GUI spends its time in Qt's libraries, so inlining would only slow the build.
+if(SWIMSCOPE_QUICK)
+  add_compile_options(-Og)
+endif()
+
 # QT_NO_KEYWORDS keeps `emit` from breaking the standard library.
 add_library(swimscope_qt INTERFACE)
 target_compile_definitions(swimscope_qt INTERFACE QT_NO_KEYWORDS)

@@ -25,11 +25,12 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
   ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
 
 # Restores the optimization for simulations and other code in which tests spend their time. A
-# precompiled header keeps its own level, so `headers` must be a set of the programs.
+# precompiled header keeps its own level, so this selects a set of the programs.
 function(swimscope_optimize_test_code headers)
   swimscope_use_pch(${headers} ${ARGN})
   if(SWIMSCOPE_QUICK)
-    set_property(TARGET ${ARGN} APPEND PROPERTY COMPILE_OPTIONS -O1)
+    set_property(TARGET ${ARGN} APPEND PROPERTY COMPILE_OPTIONS
+      $<IF:$<STREQUAL:${headers},qt>,-Og,-O1>)
   endif()
 endfunction()
 
