@@ -22,7 +22,8 @@ from module import build_module  # noqa: E402
 class Adapters(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        module = build_module(ROOT / "tests/packaging/course_adapter.cpp", ("base", "wire", "json"))
+        module = build_module(ROOT / "tests/packaging/course_adapter.cpp",
+                              ("common/base", "common/json", "common/msgpack", "node/wire"))
         cls.module = base64.b64encode(module).decode()
         options = webdriver.ChromeOptions()
         for argument in ("--headless", "--no-sandbox", "--disable-dev-shm-usage",
