@@ -123,6 +123,10 @@ struct LzwEncoder::Table {
         const int shift = 32 - std::countr_zero(size);
         std::fill_n(slots.begin(), size, 0);
 
+        // The hash and the code limit bound both indices. Checking them again, as std::array does,
+        // makes sending a message of 100 kB about 20% slower.
+        std::uint16_t* const slotAt = slots.data();
+        std::uint32_t* const keyAt = keys.data();
         std::uint32_t freeCode = kFirstFreeCode;
         std::uint32_t prefix = input[0];
         // The hash depends on the bytes of the string and not on the code of its prefix, so the CPU
@@ -133,16 +137,16 @@ struct LzwEncoder::Table {
             const std::uint32_t key = prefix << 8 | next;
             hash = (hash + next) * kHashFactor;
             std::size_t slot = hash >> shift;
-            while (slots[slot] != 0 && keys[slots[slot]] != key) [[unlikely]] {
+            while (slotAt[slot] != 0 && keyAt[slotAt[slot]] != key) [[unlikely]] {
                 // The stride depends on the key, so strings with equal hashes form no long chain.
                 slot = (slot + (key * kHashFactor >> shift | 1)) & (size - 1);
             }
-            if (slots[slot] != 0) {
-                prefix = slots[slot];
+            if (slotAt[slot] != 0) {
+                prefix = slotAt[slot];
                 continue;
             }
-            slots[slot] = static_cast<std::uint16_t>(freeCode);
-            keys[freeCode++] = key;
+            slotAt[slot] = static_cast<std::uint16_t>(freeCode);
+            keyAt[freeCode++] = key;
             if (freeCode == kCodes) {
                 input = input.subspan(i);
                 return freeCode;
