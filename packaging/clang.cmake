@@ -8,6 +8,7 @@ if(NOT CMAKE_CXX_FLAGS MATCHES "--gcc-install-dir")
     COMMAND_ERROR_IS_FATAL ANY)
   cmake_path(GET gcc_folder PARENT_PATH gcc_folder)
   # The projects of tests/library receive only these flags, so the linker's option is among them.
-  string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder} --start-no-unused-arguments"
-    " -Wl,-rpath,${gcc_folder} --end-no-unused-arguments")
+  # ccache reorders the options, so --start-no-unused-arguments could not limit the exemption to it.
+  string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder} -Wl,-rpath,${gcc_folder}"
+    " -Wno-unused-command-line-argument")
 endif()
