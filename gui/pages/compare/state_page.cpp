@@ -14,7 +14,7 @@
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"
 #include "gui/models/storage/files.h"
-#include "gui/pages/payload_view.h"
+#include "gui/pages/payload/payload_view.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/disabled_reason.h"

@@ -14,7 +14,7 @@
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/console/delivery_view.h"
 #include "gui/pages/console/message_composer.h"
-#include "gui/pages/payload_view.h"
+#include "gui/pages/payload/payload_view.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/disabled_reason.h"

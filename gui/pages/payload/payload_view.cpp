@@ -1,4 +1,4 @@
-#include "gui/pages/payload_view.h"
+#include "gui/pages/payload/payload_view.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QClipboard>
