@@ -40,21 +40,7 @@ std::optional<Decimal> parseDecimal(std::string_view text, std::uint64_t maxWhol
     return digits ? std::optional(number) : std::nullopt;
 }
 
-}  // namespace
-
-std::optional<std::uint64_t> parseBillionths(std::string_view text) {
-    constexpr std::uint64_t kLargest = 10'000'000;
-    const auto number = parseDecimal(text, kLargest);
-    if (!number) {
-        return std::nullopt;
-    }
-    return number->whole * kBillionthsPerUnit + number->billionths;
-}
-
-std::optional<Duration> parseDuration(std::string_view text, Duration longest) {
-    if (text == "0") {
-        return Duration{};
-    }
+std::optional<Duration> parseOneUnit(std::string_view text, Duration longest) {
     constexpr std::pair<std::string_view, std::uint64_t> kUnits[] = {
         {"ms", 1'000'000},         {"us", 1'000},         {"ns", 1},
         {"s", 1'000'000'000},      {"m", 60'000'000'000}, {"h", 3'600'000'000'000},
@@ -76,6 +62,36 @@ std::optional<Duration> parseDuration(std::string_view text, Duration longest) {
         return duration <= longest ? std::optional(duration) : std::nullopt;
     }
     return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::uint64_t> parseBillionths(std::string_view text) {
+    constexpr std::uint64_t kLargest = 10'000'000;
+    const auto number = parseDecimal(text, kLargest);
+    if (!number) {
+        return std::nullopt;
+    }
+    return number->whole * kBillionthsPerUnit + number->billionths;
+}
+
+std::optional<Duration> parseDuration(std::string_view text, Duration longest) {
+    if (text == "0") {
+        return Duration{};
+    }
+    constexpr std::string_view kNumberCharacters = "0123456789.";
+    Duration total{};
+    do {
+        const std::size_t unit = text.find_first_not_of(kNumberCharacters);
+        const std::string_view part = text.substr(0, text.find_first_of(kNumberCharacters, unit));
+        const std::optional<Duration> duration = parseOneUnit(part, longest - total);
+        if (!duration) {
+            return std::nullopt;
+        }
+        total += *duration;
+        text.remove_prefix(part.size());
+    } while (!text.empty());
+    return total;
 }
 
 }  // namespace swimscope::base

@@ -28,7 +28,9 @@ std::optional<TimeArgument> TimeArgument::parse(const std::string& text) {
         return text[0] == '+' ? TimeArgument{Origin::Start, distance}
                               : TimeArgument{Origin::End, -distance};
     }
-    base::TimeScanner scanner(text);
+    // The hour of a time of day may have one digit.
+    const std::string padded = text.find(':') == 1 ? '0' + text : text;
+    base::TimeScanner scanner(padded);
     TimeArgument result{Origin::LocalMidnight, {}};
     if (text.find('-') == 4) {
         const std::chrono::sys_days date = scanner.readDate();

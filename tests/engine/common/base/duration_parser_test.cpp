@@ -15,6 +15,7 @@ TEST(DurationParser, ParsesDurations) {
     EXPECT_EQ(parseDuration("500ms"), 500ms);
     EXPECT_EQ(parseDuration("20us"), 20us);
     EXPECT_EQ(parseDuration("0.1ms"), 100us);
+    EXPECT_EQ(parseDuration("1m30s"), 90s);
     EXPECT_EQ(parseDuration("5m"), 5min);
     EXPECT_EQ(parseDuration("2h"), 2h);
     EXPECT_EQ(parseDuration("1.5d"), 36h);

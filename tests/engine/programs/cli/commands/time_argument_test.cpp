@@ -50,6 +50,7 @@ TEST_F(TimeArguments, TimeOfDaySelectsTheLastOrNearestOccurrence) {
     EXPECT_EQ(resolve("13:00"), "2026-03-29T11:00:00.000Z");
     EXPECT_EQ(resolve("15:00:30"), "2026-03-28T14:00:30.000Z");
     extent.from = at("2026-03-29T11:00Z");
+    EXPECT_EQ(resolve("6:46:19"), resolve("06:46:19"));
     EXPECT_EQ(resolve("14:05"), "2026-03-29T12:05:00.000Z");
     EXPECT_EQ(resolve("12:55"), "2026-03-29T10:55:00.000Z");
 }
