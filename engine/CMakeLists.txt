@@ -16,6 +16,7 @@ if(SWIMSCOPE_PROGRAMS)
   if(NOT Protobuf_FOUND)
     find_package(Protobuf REQUIRED)
   endif()
+  pkg_check_modules(SWIMSCOPE_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 endif()
 
 # Layers in dependency order. The first group forms the public library. DEPENDENCIES in
@@ -24,8 +25,8 @@ set(folders common/platform common/base common/msgpack common/io common/net node
   node/library)
 if(SWIMSCOPE_PROGRAMS)
   list(APPEND folders common/json payload monitor/poller node/app_protocols monitor/diagnosis products
-    monitor/events monitor/capture monitor/recording simulator/sim simulator/lab simulator/course
-    common/logging monitor/session programs/service programs/options programs/cli)
+    monitor/events monitor/filter monitor/capture monitor/recording simulator/sim simulator/lab
+    simulator/course common/logging monitor/session programs/service programs/options programs/cli)
 endif()
 foreach(folder ${folders})
   # The fuzz targets use the remaining layers only to parse files, so optimization does not pay off.

@@ -18,8 +18,8 @@ export CCACHE_SLOPPINESS=pch_defines,time_macros
 # release has such a package.
 cli_build_packages=(
     binutils libc6-dev ninja-build ccache pkgconf
-    libasio-dev libc-ares-dev libprotobuf-dev protobuf-compiler libsnappy-dev libssl-dev zlib1g-dev
-    libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev libyaml-dev
+    libasio-dev libc-ares-dev libprotobuf-dev libprotoc-dev protobuf-compiler libsnappy-dev libssl-dev
+    zlib1g-dev libcli11-dev libspdlog-dev libsqlite3-dev libzstd-dev libboost-dev libtomlplusplus-dev libyaml-dev
     nlohmann-json3-dev libpcap-dev
 )
 build_packages=(

@@ -1,2 +1,2 @@
 swimscope_add_layer(payload LINKS swimscope_json swimscope_msgpack)
-target_link_libraries(swimscope_payload PRIVATE protobuf::libprotobuf-lite)
+target_link_libraries(swimscope_payload PRIVATE protobuf::libprotobuf PkgConfig::SWIMSCOPE_ZSTD)

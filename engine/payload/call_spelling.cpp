@@ -52,10 +52,6 @@ std::span<const KnownCall> listKnownCalls() {
     return kCalls;
 }
 
-char toLowerAscii(char letter) {
-    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-}
-
 /// Reads UTF-8 as the lowercase ASCII that the user meant.
 class FoldedText {
 public:
@@ -156,6 +152,10 @@ bool startsWithArgument(FoldedText text, FirstArgument argument) {
 }
 
 }  // namespace
+
+char toLowerAscii(char letter) {
+    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+}
 
 std::optional<TypedCall> findTypedCall(std::string_view text) {
     FoldedText folded(text);

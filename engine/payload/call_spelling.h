@@ -10,6 +10,8 @@
 /// untrusted input and are thread-safe.
 namespace swimscope::payload {
 
+char toLowerAscii(char letter);
+
 struct TypedCall {
     /// The correct spelling, such as "msgpack".
     std::string_view name;

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <charconv>
+#include <deque>
 #include <locale>
 #include <map>
+#include <ranges>
 #include <set>
 #include <span>
 #include <sstream>
@@ -175,7 +177,9 @@ HashedValue hashTree(const json::Value& value, bool isProtobuf) {
 
 /// The result refers to `payload`.
 HashedValue hashPayload(const DecodedPayload& payload) {
-    return hashTree(payload.value, payload.format == DecodedPayload::Format::Protobuf);
+    // With a schema, maps are objects and lists are arrays, as in JSON.
+    return hashTree(payload.value,
+                    payload.format == DecodedPayload::Format::Protobuf && payload.type == nullptr);
 }
 
 std::uint32_t digestPayload(base::BytesView bytes, std::uint64_t HashedValue::* hash) {
@@ -204,21 +208,91 @@ std::string formatPathKey(MemberKey key) {
     return quoted;
 }
 
-/// Returns the member `key` of an object or the first element of an array, if that can identify
-/// `entry` in a list. Otherwise returns null.
-const HashedValue* findEntryId(const HashedValue& entry, MemberKey key) {
-    const auto id = std::ranges::find(entry.children, key, &HashedValue::key);
-    if (!isContainerValue(entry) || id == entry.children.end()) {
-        return nullptr;
+/// The keys that lead from an entry of a list to a scalar. An empty key is the first element of an
+/// array.
+using IdPath = std::vector<MemberKey>;
+
+/// Skips the calls around a container, as in `bytes(protobuf({…}))`.
+const HashedValue& findContent(const HashedValue& entry) {
+    const bool isCall = entry.value->type == json::Type::Call && !entry.children.empty();
+    const HashedValue& inner = isCall ? findContent(entry.children.back()) : entry;
+    return isContainerValue(inner) ? inner : entry;
+}
+
+/// Returns null unless `entry` has a scalar at `path`.
+const HashedValue* findEntryId(const HashedValue& entry, const IdPath& path) {
+    const HashedValue* value = &findContent(entry);
+    for (const MemberKey key : path) {
+        const auto member = std::ranges::find(value->children, key, &HashedValue::key);
+        if (!isContainerValue(*value) || member == value->children.end()) {
+            return nullptr;
+        }
+        value = &findContent(*member);
     }
-    return isContainerValue(*id) ? nullptr : &*id;
+    return isContainerValue(*value) ? nullptr : value;
+}
+
+/// Returns the paths of the scalars of `entry`, outer ones first. The limit bounds the time.
+std::vector<IdPath> listIdPaths(const HashedValue& entry) {
+    constexpr std::size_t kMaxVisitedMembers = 48;
+    std::vector<IdPath> scalars;
+    std::deque<std::pair<const HashedValue*, IdPath>> open{{&findContent(entry), {}}};
+    for (std::size_t visited = 0; !open.empty(); open.pop_front()) {
+        const auto& [container, path] = open.front();
+        const bool isArray = container->value->type == json::Type::Array;
+        if (!isContainerValue(*container) || (isArray && !path.empty())) {
+            continue;
+        }
+        for (const HashedValue& child :
+             container->children | std::views::take(isArray ? 1 : kMaxVisitedMembers)) {
+            ++visited;
+            if (visited > kMaxVisitedMembers) {
+                return scalars;
+            }
+            IdPath longer = path;
+            longer.push_back(child.key);
+            if (isContainerValue(findContent(child))) {
+                open.emplace_back(&findContent(child), std::move(longer));
+            } else if (!std::ranges::contains(scalars, longer)) {
+                scalars.push_back(std::move(longer));
+            }
+        }
+    }
+    return scalars;
+}
+
+std::string formatIdPath(const IdPath& path) {
+    std::string text;
+    for (const MemberKey key : path) {
+        text += (text.empty() ? "" : ".") + (key.text.empty() ? "0" : formatPathKey(key));
+    }
+    return text;
+}
+
+/// Returns the first scalars that two versions of an entry share, as in `room="attic",id=7`.
+std::string formatUnchangedFields(const HashedValue& first, const HashedValue& second) {
+    constexpr std::size_t kMaxFields = 4;
+    constexpr std::size_t kMaxValueBytes = 64;
+    std::string text;
+    std::size_t count = 0;
+    for (const IdPath& path : listIdPaths(first)) {
+        const HashedValue* a = findEntryId(first, path);
+        const HashedValue* b = findEntryId(second, path);
+        const bool isUnchanged = a != nullptr && b != nullptr && a->hash == b->hash;
+        if (isUnchanged && count < kMaxFields) {
+            ++count;
+            text += (text.empty() ? "" : ",") + formatIdPath(path) + '=' +
+                    base::truncateText(json::write(*a->value), kMaxValueBytes);
+        }
+    }
+    return text;
 }
 
 /// The entries of a list by the hash of their ID.
 using EntriesById = std::map<std::uint64_t, const HashedValue*>;
 
 /// Returns nullopt unless each entry has its own value for `key`.
-std::optional<EntriesById> indexEntries(const HashedEntries& entries, MemberKey key) {
+std::optional<EntriesById> indexEntries(const HashedEntries& entries, const IdPath& key) {
     EntriesById index;
     for (const HashedValue* entry : entries) {
         const HashedValue* id = findEntryId(*entry, key);
@@ -231,7 +305,7 @@ std::optional<EntriesById> indexEntries(const HashedEntries& entries, MemberKey 
 
 /// The member that identifies the entries of two lists.
 struct ListKey {
-    MemberKey name;
+    IdPath name;
     EntriesById first;
     EntriesById second;
     /// Number of IDs that are in both lists.
@@ -240,12 +314,9 @@ struct ListKey {
 
 /// Returns the unique member that matches the most entries. One list must have an entry.
 std::optional<ListKey> chooseListKey(const HashedEntries& first, const HashedEntries& second) {
-    // Bounds the time for entries with many members.
-    constexpr std::size_t kMaxCandidates = 16;
     const HashedValue& sample = first.empty() ? *second.front() : *first.front();
     std::optional<ListKey> best;
-    for (std::size_t i = 0; i < std::min(sample.children.size(), kMaxCandidates); ++i) {
-        const MemberKey name = sample.children[i].key;
+    for (const IdPath& name : listIdPaths(sample)) {
         std::optional<EntriesById> inFirst = indexEntries(first, name);
         std::optional<EntriesById> inSecond = indexEntries(second, name);
         if (!inFirst || !inSecond) {
@@ -256,7 +327,7 @@ std::optional<ListKey> chooseListKey(const HashedEntries& first, const HashedEnt
             key.matches += key.second.count(id);
         }
         // The key of a protobuf map is field 1, even if the values match more often.
-        if (name.text == "1") {
+        if (name == IdPath{{"1"}}) {
             return key;
         }
         if (!best || key.matches > best->matches) {
@@ -491,7 +562,7 @@ private:
             return ids;
         };
         const PathStep step(m_path,
-                            key.name.text.empty() ? "[][0]" : "[]." + formatPathKey(key.name));
+                            key.name == IdPath(1) ? "[][0]" : "[]." + formatIdPath(key.name));
         compareOrder(listCommonIds(first, key.second), listCommonIds(second, key.first),
                      haveSameEntries);
     }
@@ -502,7 +573,7 @@ private:
         std::map<std::string, std::pair<const HashedValue*, const HashedValue*>> entries;
         const auto formatId = [&key](const HashedValue& entry) {
             const std::string id = json::write(*findEntryId(entry, key.name)->value);
-            return (key.name.text.empty() ? "0" : formatPathKey(key.name)) + '=' + id;
+            return formatIdPath(key.name) + '=' + id;
         };
         for (const auto& [id, entry] : key.first) {
             const auto other = key.second.find(id);
@@ -563,13 +634,16 @@ private:
     }
 
     void addListEntries(const std::vector<std::pair<Side, Side>>& differences) {
-        const PathStep step(m_path, "[]");
         // One entry in the place of another is most likely a change of that entry.
         if (differences.size() == 2 && isUnmatched(differences[0].first, differences[0].second) &&
             isUnmatched(differences[1].second, differences[1].first)) {
-            compareValues(*differences[0].first.entry, *differences[1].second.entry);
+            const HashedValue& first = *differences[0].first.entry;
+            const HashedValue& second = *differences[1].second.entry;
+            const PathStep step(m_path, '[' + formatUnchangedFields(first, second) + ']');
+            compareValues(first, second);
             return;
         }
+        const PathStep step(m_path, "[]");
         for (const auto& [inFirst, inSecond] : differences) {
             addDifference(inFirst, inSecond);
         }
@@ -619,9 +693,9 @@ std::uint32_t digestIgnoringOrder(base::BytesView bytes) {
 }
 
 std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::BytesView second,
-                                                  std::size_t maxBytes) {
-    const DecodedPayload firstPayload = decodeComparedTree(first);
-    const DecodedPayload secondPayload = decodeComparedTree(second);
+                                                  std::size_t maxBytes,
+                                                  const PayloadSchema& schema) {
+    const auto [firstPayload, secondPayload] = decodeComparedTrees(first, second, schema);
     if (!firstPayload.isStructured() || !secondPayload.isStructured()) {
         return std::nullopt;
     }

@@ -9,6 +9,7 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/phrase.h"
+#include "engine/payload/schema.h"
 
 /// Compares payloads by value. All functions accept untrusted input and are thread-safe.
 ///
@@ -46,8 +47,12 @@ struct PayloadDifferences {
 
 /// Lists the entries that differ, until the lines have `maxBytes`. Returns no entries for equal
 /// payloads, and nullopt unless both are structured.
+///
+/// The path names an entry of a list by a field that is unique in both lists, at any depth, or else
+/// by the scalar fields that have not changed.
 std::optional<PayloadDifferences> listDifferences(base::BytesView first, base::BytesView second,
-                                                  std::size_t maxBytes);
+                                                  std::size_t maxBytes,
+                                                  const PayloadSchema& schema = {});
 
 /// Gives "1.0" and "1e0" the form "1". A number that a double might round stays unchanged.
 std::string normalizeNumber(std::string_view literal);

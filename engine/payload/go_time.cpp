@@ -146,6 +146,16 @@ std::optional<base::Bytes> encodeTimestamp(std::string_view text) {
     return bytes;
 }
 
+std::optional<std::string> formatUtcTime(UnixTime time) {
+    return formatUnixTime(static_cast<std::uint64_t>(time.seconds),
+                          static_cast<std::uint64_t>(time.nanoseconds), kGoUtcZone);
+}
+
+std::optional<UnixTime> parseUnixTime(std::string_view text) {
+    return parseRfc3339(text).transform(
+        [](const ParsedTime& time) { return UnixTime{time.unixSeconds, time.nanoseconds}; });
+}
+
 base::Phrase describeTimeSyntax() {
     return base::phrase("a time such as \"2027-01-04T09:30:00Z\"");
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,6 +19,15 @@ std::optional<base::Bytes> encodeGoTime(std::string_view text);
 /// The bytes are the content of msgpack's timestamp extension, which has no time zone.
 std::optional<std::string> formatTimestamp(base::BytesView bytes);
 std::optional<base::Bytes> encodeTimestamp(std::string_view text);
+
+struct UnixTime {
+    std::int64_t seconds = 0;
+    std::int64_t nanoseconds = 0;
+
+    bool operator==(const UnixTime&) const = default;
+};
+std::optional<std::string> formatUtcTime(UnixTime time);
+std::optional<UnixTime> parseUnixTime(std::string_view text);
 
 /// Returns what the encoders expect, for an error.
 base::Phrase describeTimeSyntax();

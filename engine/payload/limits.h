@@ -8,6 +8,15 @@ namespace swimscope::payload {
 
 /// Maximum length of a name from a payload that a message quotes. Longer text is truncated.
 inline constexpr std::size_t kMaxQuotedName = 255;
+/// Maximum number of valid names that an error lists.
+inline constexpr std::size_t kMaxListedNames = 12;
+/// Limits of a protobuf schema: the size and the nested braces of a file, the entries and the
+/// .proto files of a folder, and the length of a chain of imports.
+inline constexpr std::size_t kMaxSchemaFileBytes = 16u << 20;
+inline constexpr int kMaxSchemaDepth = 30;
+inline constexpr std::size_t kMaxSchemaFolderEntries = 100'000;
+inline constexpr std::size_t kMaxSchemaFiles = 5000;
+inline constexpr int kMaxSchemaImportDepth = 100;
 /// Maximum size of a payload that is decoded for display.
 inline constexpr std::size_t kMaxDecodedBytes = 1u << 20;
 /// Maximum number of nested arrays and objects in a JSON payload.

@@ -12,19 +12,6 @@ namespace swimscope::payload {
 
 namespace {
 
-/// Returns the offset of the first byte that is not valid UTF-8, or npos.
-std::size_t findInvalidUtf8(std::string_view text) {
-    for (std::size_t offset = 0; offset < text.size();) {
-        const base::BytesView rest = base::asBytes(text.substr(offset));
-        const std::size_t length = rest.front() < 0x80 ? 1 : base::utf8SequenceLength(rest);
-        if (length == 0) {
-            return offset;
-        }
-        offset += length;
-    }
-    return text.npos;
-}
-
 /// A recursive descent parser. Each read function returns false with the offset at the error.
 class NotationParser {
 public:
@@ -120,9 +107,14 @@ private:
         }
         const bool areArguments = parent.type == json::Type::Call;
         skipWhitespace();
-        if (!areArguments && take(closer)) {
+        const bool canBeEmpty = !areArguments || parent.text == kNowCall;
+        if (canBeEmpty && take(closer)) {
             return true;
         }
+        // Most containers are small, and moving their values costs more than reading them.
+        constexpr std::size_t kUsualChildren = 4;
+        parent.children.reserve(kUsualChildren);
+        span.children.reserve(kUsualChildren);
         do {
             skipWhitespace();
             json::Value& child = parent.children.emplace_back();
@@ -226,8 +218,13 @@ private:
                 return false;
             }
             if (letter != '\\') {
-                value.text += letter;
-                ++m_offset;
+                const std::string_view rest = m_text.substr(m_offset);
+                const auto end = std::ranges::find_if(rest.substr(1), [](char next) {
+                    return next == '"' || next == '\\' || static_cast<std::uint8_t>(next) < ' ';
+                });
+                const std::string_view run(rest.begin(), end);
+                value.text += run;
+                m_offset += run.size();
             } else if (!readEscape(value.text, isArgument)) {
                 return false;
             }
@@ -413,6 +410,18 @@ ParsedNotation parseJsonDocument(std::string_view text) {
     return NotationParser(text, NotationParser::Grammar::Json).parse();
 }
 
+std::size_t findInvalidUtf8(std::string_view text) {
+    for (std::size_t offset = 0; offset < text.size();) {
+        const base::BytesView rest = base::asBytes(text.substr(offset));
+        const std::size_t length = rest.front() < 0x80 ? 1 : base::utf8SequenceLength(rest);
+        if (length == 0) {
+            return offset;
+        }
+        offset += length;
+    }
+    return text.npos;
+}
+
 bool isContainer(const json::Value& value) {
     return value.type == json::Type::Object || value.type == json::Type::Array;
 }
@@ -429,6 +438,15 @@ void replaceContent(json::Value& value, json::Value content) {
 
 json::Value makeBytesCall(std::string_view name, base::BytesView bytes) {
     return json::makeCall(name, json::makeString(base::asText(bytes)));
+}
+
+json::Value wrapInTypeByteCall(std::optional<std::uint8_t> typeByte, json::Value content) {
+    if (!typeByte) {
+        return content;
+    }
+    json::Value call = json::makeCall(kTypeByteCall, json::makeNumber(std::to_string(*typeByte)));
+    call.add({}, std::move(content));
+    return call;
 }
 
 std::optional<base::BytesView> findCallArgument(const json::Value& value, std::string_view name) {

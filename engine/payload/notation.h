@@ -20,6 +20,7 @@ inline constexpr std::string_view kBytesCall = "bytes";
 inline constexpr std::string_view kStringCall = "string";
 inline constexpr std::string_view kExtensionCall = "ext";
 inline constexpr std::string_view kHexCall = "hex";
+inline constexpr std::string_view kNowCall = "now";
 inline constexpr std::string_view kTimeCall = "time";
 inline constexpr std::string_view kTypeByteCall = "type";
 
@@ -58,11 +59,16 @@ ParsedNotation parseNotation(std::string_view text);
 /// UTF-8 becomes `string("…")`.
 ParsedNotation parseJsonDocument(std::string_view text);
 
+/// Returns the offset of the first byte that is not valid UTF-8, or npos.
+std::size_t findInvalidUtf8(std::string_view text);
+
 bool isContainer(const json::Value& value);
 bool isCall(const json::Value& value, std::string_view name);
 /// Replaces `value`, but not its key.
 void replaceContent(json::Value& value, json::Value content);
 json::Value makeBytesCall(std::string_view name, base::BytesView bytes);
+/// Returns `type(N, content)`, or `content` without a type byte.
+json::Value wrapInTypeByteCall(std::optional<std::uint8_t> typeByte, json::Value content);
 /// Returns the argument of `value` if it is a call of `name` with one string.
 std::optional<base::BytesView> findCallArgument(const json::Value& value, std::string_view name);
 

@@ -8,6 +8,7 @@
 #include "engine/payload/json_document.h"
 #include "engine/payload/limits.h"
 #include "engine/payload/payload_tree.h"
+#include "engine/payload/protobuf_json.h"
 
 namespace swimscope::payload {
 
@@ -18,9 +19,9 @@ using Format = DecodedPayload::Format;
 /// Recognizing a format requires decoding the whole payload. A table previews many payloads, so the
 /// decoded size is proportional to the length of the line. Every preview covers a normal UDP
 /// packet.
-constexpr std::size_t kPreviewedBytesPerChar = 16;
+constexpr std::size_t kPreviewedBytesPerChar = 320;
 constexpr std::size_t kMinPreviewedBytes = 2048;
-constexpr std::size_t kMaxPreviewedBytes = 16'384;
+constexpr std::size_t kMaxPreviewedBytes = 65'536;
 /// Fewer printable bytes in a row are common in any binary data.
 constexpr std::size_t kMinTextRun = 4;
 /// Bytes that a preview shows in hex before their ASCII, unless all of them fit.
@@ -61,7 +62,7 @@ std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::
 
 void expandDecodedFields(DecodedPayload& decoded, base::BytesView bytes) {
     if (decoded.isStructured()) {
-        decoded.value = expandFields(*findPayloadCodec(decoded.format), std::move(decoded.value),
+        decoded.value = expandFields(makeCodec(decoded), std::move(decoded.value),
                                      bytes.subspan(decoded.typeByte ? 1 : 0));
     }
 }
@@ -179,37 +180,56 @@ bool containsCall(const json::Value& value) {
     return value.type == json::Type::Call || std::ranges::any_of(value.children, containsCall);
 }
 
-json::Value wrapInTypeByteCall(std::optional<std::uint8_t> typeByte, json::Value content) {
-    if (!typeByte) {
-        return content;
+base::Phrase nameDetectedFormat(const DecodedPayload& payload) {
+    if (!payload.productFormat.empty()) {
+        return base::verbatim(payload.productFormat);
     }
-    json::Value call = json::makeCall(kTypeByteCall, json::makeNumber(std::to_string(*typeByte)));
-    call.add({}, std::move(content));
-    return call;
-}
-
-}  // namespace
-
-base::Phrase DecodedPayload::describeFormat() const {
-    if (!productFormat.empty()) {
-        return base::verbatim(productFormat);
+    if (payload.type != nullptr) {
+        return payload.typeByte ? base::phrase("type {0} + {1}", std::to_string(*payload.typeByte),
+                                               payload.type->name)
+                                : base::verbatim(payload.type->name);
     }
-    if (isUntypedGob) {
+    if (payload.isUntypedGob) {
         return base::phrase("gob without type definitions (guess)");
     }
-    if (typeByte) {
-        return base::phrase("type {0} + {1} (guess)", std::to_string(*typeByte),
-                            nameFormat(format));
+    const base::Phrase name = nameFormat(payload.format);
+    if (payload.typeByte) {
+        return base::phrase("type {0} + {1} (guess)", std::to_string(*payload.typeByte), name);
     }
-    return isGuess() ? base::phrase("{0} (guess)", nameFormat(format)) : nameFormat(format);
+    return payload.isGuess() ? base::phrase("{0} (guess)", name) : name;
 }
 
-DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form) {
-    if (containsKeys(bytes)) {
-        return {Format::Keys};
+/// Returns a Binary payload if no assigned type fits.
+DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
+                                  const PayloadSchema& schema) {
+    DecodedPayload decoded;
+    const auto tryType = [&](std::optional<std::uint8_t> typeByte) {
+        const MessageType* type = schema.findAssignedType(typeByte);
+        if (type == nullptr || decoded.type != nullptr) {
+            return;
+        }
+        if (auto named = decodeProtobuf(bytes.subspan(typeByte ? 1 : 0), form, *type)) {
+            decoded = {.format = Format::Protobuf,
+                       .typeByte = typeByte,
+                       .value = std::move(named->value),
+                       .type = type};
+        } else if (decoded.unfitType == nullptr) {
+            decoded.unfitType = type;
+        }
+    };
+    if (!bytes.empty()) {
+        tryType(bytes.front());
     }
-    if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
-        return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
+    // A message with only default values has no bytes, but other empty payloads are absent.
+    if (!bytes.empty() || schema.role == PayloadRole::Message) {
+        tryType(std::nullopt);
+    }
+    return decoded;
+}
+
+DecodedPayload detectPayload(base::BytesView bytes, PayloadForm form) {
+    if (bytes.empty()) {
+        return {Format::Text};
     }
     for (const Candidate& candidate : kDetectionOrder) {
         if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes, form)) {
@@ -217,6 +237,30 @@ DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form) {
         }
     }
     return {.isUntypedGob = isGobWithoutTypes(bytes) || isGobWithoutTypes(bytes.subspan(1))};
+}
+
+}  // namespace
+
+base::Phrase DecodedPayload::describeFormat() const {
+    const base::Phrase name = nameDetectedFormat(*this);
+    return unfitType != nullptr ? base::phrase("{0}, does not fit {1}", name, unfitType->name)
+                                : name;
+}
+
+DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form, const PayloadSchema& schema) {
+    if (containsKeys(bytes)) {
+        return {Format::Keys};
+    }
+    if (bytes.size() > kMaxDecodedBytes) {
+        return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
+    }
+    DecodedPayload assigned = decodeAssignedType(bytes, form, schema);
+    if (assigned.type != nullptr) {
+        return assigned;
+    }
+    DecodedPayload detected = detectPayload(bytes, form);
+    detected.unfitType = assigned.unfitType;
+    return detected;
 }
 
 std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {
@@ -234,14 +278,15 @@ std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {
     return decodings;
 }
 
-DecodedPayload decodePayloadTree(base::BytesView bytes) {
-    DecodedPayload decoded = decodePayload(bytes, PayloadForm::Typed);
+DecodedPayload decodePayloadTree(base::BytesView bytes, const PayloadSchema& schema) {
+    DecodedPayload decoded = decodePayload(bytes, PayloadForm::Typed, schema);
     expandDecodedFields(decoded, bytes);
     return decoded;
 }
 
-std::string toSelfContainedText(base::BytesView bytes, json::Layout layout) {
-    DecodedPayload decoded = decodePayloadTree(bytes);
+std::string toSelfContainedText(base::BytesView bytes, json::Layout layout,
+                                const PayloadSchema& schema) {
+    DecodedPayload decoded = decodePayloadTree(bytes, schema);
     const PayloadCodec* codec = findPayloadCodec(decoded.format);
     if (codec == nullptr) {
         return {};
@@ -274,9 +319,11 @@ std::string toSelfContainedText(base::BytesView bytes, json::Layout layout) {
         layout);
 }
 
-base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
-    DecodedPayload decoded =
-        bytes.size() <= findPreviewedBytes(maxChars) ? decodePayloadTree(bytes) : DecodedPayload();
+base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars,
+                                const PayloadSchema& schema) {
+    DecodedPayload decoded = bytes.size() <= findPreviewedBytes(maxChars)
+                                 ? decodePayloadTree(bytes, schema)
+                                 : DecodedPayload();
     const std::string_view text = base::asText(bytes);
     if (decoded.format == Format::Text && !decoded.typeByte && namesPayloadFormat(text)) {
         decoded.value = makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes);
@@ -306,24 +353,36 @@ base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars) {
         return line;
     }
     const base::Phrase name = nameFormat(decoded.format);
+    if (decoded.type != nullptr) {
+        return base::phrase("{0} · {1} ({2})", line, name, decoded.type->name);
+    }
     return base::phrase("{0} · {1}", line,
                         decoded.isGuess() ? base::phrase("{0} (guess)", name) : name);
 }
 
-base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars) {
+base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars,
+                            const PayloadSchema& schema) {
+    const bool isDecodable = bytes.size() <= findPreviewedBytes(maxChars);
     if (base::isPrintableUtf8(bytes)) {
-        return formatLine(base::asText(bytes), maxChars);
+        const DecodedPayload assigned =
+            isDecodable ? decodeAssignedType(bytes, PayloadForm::Outer, schema) : DecodedPayload();
+        if (assigned.type == nullptr) {
+            const base::Phrase line = formatLine(base::asText(bytes), maxChars);
+            return assigned.unfitType != nullptr
+                       ? base::phrase("{0}, does not fit {1}", line, assigned.unfitType->name)
+                       : line;
+        }
     }
     if (containsKeys(bytes)) {
         return nameFormat(Format::Keys);
     }
     const DecodedPayload decoded =
-        bytes.size() <= findPreviewedBytes(maxChars) ? decodePayload(bytes) : DecodedPayload();
+        isDecodable ? decodePayload(bytes, PayloadForm::Outer, schema) : DecodedPayload();
     if (decoded.format == Format::Binary) {
         const base::Phrase line =
             formatBinary(base::asBytes(maskPreviewedBytes(bytes, maxChars)), maxChars);
-        return decoded.isUntypedGob ? base::phrase("{0} · {1}", line, decoded.describeFormat())
-                                    : line;
+        const bool hasLabel = decoded.isUntypedGob || decoded.unfitType != nullptr;
+        return hasLabel ? base::phrase("{0} · {1}", line, decoded.describeFormat()) : line;
     }
     const std::string content = decoded.isStructured()
                                     ? json::write(decoded.value)

@@ -1,7 +1,6 @@
 #include "engine/payload/payload_codec.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "engine/payload/gob_json.h"
@@ -35,11 +34,6 @@ EncodedValue encodeHexValue(const json::Value& value, base::BytesView, PayloadFo
         .invalid = &value};
 }
 
-/// The tree of protobuf determines every byte, so it needs no sample.
-EncodedValue encodeProtobufValue(const json::Value& value, base::BytesView, PayloadForm) {
-    return encodeProtobuf(value);
-}
-
 std::optional<json::Value> decodeGobContainer(base::BytesView bytes, PayloadForm form) {
     std::optional<json::Value> value = decodeGob(bytes, form);
     if (value && !isContainer(*value)) {
@@ -48,39 +42,55 @@ std::optional<json::Value> decodeGobContainer(base::BytesView bytes, PayloadForm
     return value;
 }
 
-constexpr PayloadCodec kPayloadCodecs[] = {
-    {PayloadSource::Syntax::Text, "text", DecodedPayload::Format::Text, BinaryFields::None,
-     matchText, encodeTextValue},
-    {PayloadSource::Syntax::Hex, kHexCall, DecodedPayload::Format::Binary, BinaryFields::None,
-     nullptr, encodeHexValue},
-    {PayloadSource::Syntax::Json, "json", DecodedPayload::Format::Json, BinaryFields::Base64,
-     decodeJsonDocument, encodeJsonDocument},
-    {PayloadSource::Syntax::Msgpack, "msgpack", DecodedPayload::Format::Msgpack,
-     BinaryFields::Typed, decodeMsgpack, encodeMsgpack},
-    {PayloadSource::Syntax::Protobuf, "protobuf", DecodedPayload::Format::Protobuf,
-     BinaryFields::Untyped, decodeProtobuf, encodeProtobufValue},
-    {PayloadSource::Syntax::Gob, "gob", DecodedPayload::Format::Gob, BinaryFields::Untyped,
-     decodeGobContainer, encodeGob},
-};
-
 }  // namespace
 
 std::span<const PayloadCodec> listPayloadCodecs() {
+    static const PayloadCodec kPayloadCodecs[] = {
+        {PayloadSource::Syntax::Text, "text", DecodedPayload::Format::Text, BinaryFields::None,
+         matchText, encodeTextValue},
+        {PayloadSource::Syntax::Hex, kHexCall, DecodedPayload::Format::Binary, BinaryFields::None,
+         nullptr, encodeHexValue},
+        {PayloadSource::Syntax::Json, "json", DecodedPayload::Format::Json, BinaryFields::Base64,
+         decodeJsonDocument, encodeJsonDocument},
+        {PayloadSource::Syntax::Msgpack, "msgpack", DecodedPayload::Format::Msgpack,
+         BinaryFields::Typed, decodeMsgpack, encodeMsgpack},
+        makeProtobufCodec(nullptr),
+        {PayloadSource::Syntax::Gob, "gob", DecodedPayload::Format::Gob, BinaryFields::Untyped,
+         decodeGobContainer, encodeGob},
+    };
     return kPayloadCodecs;
 }
 
 const PayloadCodec& findPayloadCodec(PayloadSource::Syntax syntax) {
-    return kPayloadCodecs[static_cast<std::size_t>(syntax)];
+    return listPayloadCodecs()[static_cast<std::size_t>(syntax)];
 }
 
 const PayloadCodec* findPayloadCodec(std::string_view id) {
-    const auto codec = std::ranges::find(kPayloadCodecs, id, &PayloadCodec::id);
-    return codec == std::end(kPayloadCodecs) ? nullptr : codec;
+    const auto codec = std::ranges::find(listPayloadCodecs(), id, &PayloadCodec::id);
+    return codec == listPayloadCodecs().end() ? nullptr : &*codec;
 }
 
 const PayloadCodec* findPayloadCodec(DecodedPayload::Format format) {
-    const auto codec = std::ranges::find(kPayloadCodecs, format, &PayloadCodec::format);
-    return codec == std::end(kPayloadCodecs) ? nullptr : codec;
+    const auto codec = std::ranges::find(listPayloadCodecs(), format, &PayloadCodec::format);
+    return codec == listPayloadCodecs().end() ? nullptr : &*codec;
+}
+
+PayloadCodec makeProtobufCodec(const MessageType* type) {
+    const auto decode = [type](base::BytesView body, PayloadForm form) {
+        auto named = type != nullptr ? decodeProtobuf(body, form, *type) : std::nullopt;
+        return named ? std::optional(std::move(named->value)) : decodeProtobuf(body, form);
+    };
+    // The tree of protobuf determines every byte, so it needs no sample.
+    const auto encode = [type](const json::Value& value, base::BytesView, PayloadForm) {
+        return encodeProtobuf(value, type);
+    };
+    return {PayloadSource::Syntax::Protobuf, "protobuf", DecodedPayload::Format::Protobuf,
+            BinaryFields::Untyped,           decode,     encode};
+}
+
+PayloadCodec makeCodec(const DecodedPayload& payload) {
+    return payload.type != nullptr ? makeProtobufCodec(payload.type)
+                                   : *findPayloadCodec(payload.format);
 }
 
 }  // namespace swimscope::payload

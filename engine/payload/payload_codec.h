@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -33,11 +34,13 @@ struct PayloadCodec {
     DecodedPayload::Format format;
     BinaryFields binaryFields;
     /// Returns nullopt unless the format consumes all of `body`. Text has a null value. The result
-    /// never exceeds findDecodingBudget(). Null for a format that is never detected.
-    std::optional<json::Value> (*decode)(base::BytesView body, PayloadForm form);
+    /// never exceeds findDecodingBudget(), apart from the names of a schema. Null for a format that
+    /// is never detected.
+    std::function<std::optional<json::Value>(base::BytesView body, PayloadForm form)> decode;
     /// The inverse of `decode`. `sample` is the payload that `value` was edited from, and can be
     /// empty or invalid. Text and hex take a string.
-    EncodedValue (*encode)(const json::Value& value, base::BytesView sample, PayloadForm form);
+    std::function<EncodedValue(const json::Value& value, base::BytesView sample, PayloadForm form)>
+        encode;
 
     bool hasFields() const { return binaryFields != BinaryFields::None; }
 };
@@ -48,5 +51,11 @@ const PayloadCodec& findPayloadCodec(PayloadSource::Syntax syntax);
 /// Each returns null if no row matches.
 const PayloadCodec* findPayloadCodec(std::string_view id);
 const PayloadCodec* findPayloadCodec(DecodedPayload::Format format);
+
+/// Returns the row of protobuf with the names of `type`, which can be null and must outlive the
+/// result. A body that does not fit is decoded without them.
+PayloadCodec makeProtobufCodec(const MessageType* type);
+/// Returns the codec that has produced the structured `payload`.
+PayloadCodec makeCodec(const DecodedPayload& payload);
 
 }  // namespace swimscope::payload

@@ -7,6 +7,7 @@
 #include "engine/payload/limits.h"
 #include "engine/payload/payload_tree.h"
 #include "engine/payload/protobuf_json.h"
+#include "engine/payload/send_time.h"
 
 namespace swimscope::payload {
 
@@ -30,14 +31,16 @@ bool isEditableText(base::BytesView bytes) {
     return base::isPrintableUtf8(bytes) && std::ranges::none_of(kCharactersLostInEditors, occurs);
 }
 
-bool encodesTo(const PayloadSource& source, base::BytesView bytes) {
-    const auto encoded = encodePayload(source);
+bool encodesTo(const PayloadSource& source, base::BytesView bytes,
+               const PayloadSchema& schema = {}) {
+    const auto encoded = encodePayload(source, schema, base::WallTime());
     return encoded && base::equal(encoded->bytes, bytes);
 }
 
 /// `decoded` has the outer form or the tree, as `form` states.
 std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
-                                                const DecodedPayload& decoded, PayloadForm form) {
+                                                const DecodedPayload& decoded, PayloadForm form,
+                                                const PayloadSchema& schema = {}) {
     if (!decoded.isStructured()) {
         return std::nullopt;
     }
@@ -50,7 +53,7 @@ std::optional<PayloadSource> toStructuredSource(base::BytesView bytes,
                          decoded.typeByte, base::toBytes(body), isOuterForm};
     const bool isEditable =
         source.text.size() <= kMaxDecodedBytes && isEditableText(base::asBytes(source.text));
-    if (!isEditable || !encodesTo(source, bytes)) {
+    if (!isEditable || !encodesTo(source, bytes, schema)) {
         return std::nullopt;
     }
     return source;
@@ -130,6 +133,11 @@ std::optional<std::size_t> findMisspelledCall(std::string_view text, const json:
     return std::nullopt;
 }
 
+bool namesProtobufType(const json::Value& value) {
+    return isCall(value, syntaxName(Syntax::Protobuf)) && value.children.size() == 2 &&
+           value.children.front().type == json::Type::String;
+}
+
 /// Parses a tree, and separates it from what names its format and type byte: the calls around it,
 /// and the label of a preview. It cannot be copied, because it points into its own members.
 class PayloadText {
@@ -155,6 +163,8 @@ public:
     /// Returns null unless the text names a format.
     const PayloadCodec* codec() const { return m_codec; }
     std::optional<std::uint8_t> typeByte() const { return m_typeByte; }
+    /// Returns the name in `protobuf("NAME", …)`, or null.
+    const std::string* typeName() const { return m_typeName; }
     bool hasLiteralKeys() const { return m_parsed.hasLiteralKeys; }
     bool hasMisspelledCall() const { return m_misspelledOffset.has_value(); }
     /// Returns the known call with which the text starts, in any spelling.
@@ -200,10 +210,27 @@ public:
             return {.text = base::phrase("Invalid JSON at {0}: unexpected end of input", position),
                     .offset = offset};
         }
-        return {.text = base::phrase("Invalid JSON at {0}", position), .offset = offset};
+        return {.text = describeUnexpectedInput(position), .offset = offset};
     }
 
 private:
+    base::Phrase describeUnexpectedInput(const base::Phrase& position) const {
+        if (m_hasInvalidTypeByte) {
+            return base::phrase("Invalid type byte at {0}: expected a number from 0 to 255",
+                                position);
+        }
+        const std::string_view rest = m_text.substr(m_parsed.offset);
+        const char lower = static_cast<char>(rest.front() | 0x20);
+        if (lower >= 'a' && lower <= 'z' && !m_parsed.value) {
+            return base::phrase("Invalid JSON at {0}: expected a comma, or text in double quotes",
+                                position);
+        }
+        const std::size_t length =
+            std::max<std::size_t>(base::utf8SequenceLength(base::asBytes(rest)), 1);
+        return base::phrase("Invalid JSON at {0}: unexpected \"{1}\"", position,
+                            rest.substr(0, length));
+    }
+
     SourceError describeMisspelledCall() const {
         const TypedCall call = *findTypedCall(m_text.substr(*m_misspelledOffset));
         return {.text = base::phrase(
@@ -240,13 +267,18 @@ private:
             const std::optional<std::int64_t> number = m_tree->children.front().toInteger();
             if (!number || !std::in_range<std::uint8_t>(*number)) {
                 m_parsed.offset = m_span->children.front().begin;
+                m_hasInvalidTypeByte = true;
                 m_tree = nullptr;
                 return;
             }
             m_typeByte = static_cast<std::uint8_t>(*number);
             enterLastArgument();
         }
-        if (m_tree->type == json::Type::Call && m_tree->children.size() == 1) {
+        const bool namesType = namesProtobufType(*m_tree);
+        if (namesType) {
+            m_typeName = &m_tree->children.front().text;
+        }
+        if (namesType || (m_tree->type == json::Type::Call && m_tree->children.size() == 1)) {
             m_codec = findPayloadCodec(m_tree->text);
             if (m_codec != nullptr) {
                 enterLastArgument();
@@ -285,6 +317,8 @@ private:
     const ValueSpan* m_span = &m_parsed.span;
     const PayloadCodec* m_codec = nullptr;
     std::optional<std::uint8_t> m_typeByte;
+    const std::string* m_typeName = nullptr;
+    bool m_hasInvalidTypeByte = false;
     std::optional<std::size_t> m_misspelledOffset;
 };
 
@@ -310,17 +344,55 @@ bool hasTypedCall(const json::Value& value) {
     return std::ranges::any_of(value.children, hasTypedCall);
 }
 
+base::Result<const MessageType*> findNamedType(const PayloadSchema& schema, std::string_view name) {
+    const Schema empty;
+    return (schema.schema ? *schema.schema : empty).findType(name);
+}
+
+/// Replaces each `protobuf("NAME", …)` in a field with its bytes. The result has only the error.
+EncodedValue encodeNamedContent(json::Value& value, const PayloadSchema& schema) {
+    for (json::Value& child : value.children) {
+        if (EncodedValue inner = encodeNamedContent(child, schema); !inner.error.empty()) {
+            return inner;
+        }
+    }
+    if (!namesProtobufType(value)) {
+        return {};
+    }
+    const base::Result<const MessageType*> type =
+        findNamedType(schema, value.children.front().text);
+    if (!type) {
+        return {.error = type.error().phrase(), .invalid = &value};
+    }
+    EncodedValue encoded =
+        encodeTree(makeProtobufCodec(*type), value.children.back(), {}, PayloadForm::Typed);
+    if (encoded.error.empty()) {
+        replaceContent(value, json::makeCall(syntaxName(Syntax::Hex),
+                                             json::makeString(base::toHex(encoded.bytes))));
+    }
+    return encoded;
+}
+
 /// Encodes the tree of `text`, without a type byte.
 SourceResult<EncodedPayload> encodePayloadText(const PayloadText& text, const PayloadCodec& codec,
-                                               const PayloadSource& source) {
+                                               const PayloadSource& source,
+                                               const PayloadSchema& schema,
+                                               std::optional<base::WallTime> sendTime) {
     json::Value& tree = *text.tree();
     EncodedValue encoded;
     if (containsKeyMask(source.text)) {
         encoded.invalid = findEditedKeyMask(codec, tree, source.sample);
     }
-    if (encoded.invalid != nullptr) {
+    const SendTimeResult time = insertSendTime(codec, tree, sendTime);
+    if (time.invalid != nullptr) {
+        encoded.invalid = time.invalid;
+        encoded.error = sendTime ? base::phrase(
+                                       "Invalid call: expected now(), or now(\"s\") with one of "
+                                       "the units s, ms, us and ns")
+                                 : base::phrase("Invalid call: only a message can have now()");
+    } else if (encoded.invalid != nullptr) {
         encoded.error = describeKeyMask();
-    } else {
+    } else if (encoded = encodeNamedContent(tree, schema); encoded.error.empty()) {
         // JSON without a sample takes the whitespace from its own text.
         const bool isTypedJson = codec.syntax == Syntax::Json && source.sample.empty();
         const bool isOuterForm = source.isOuterForm && text.isBare();
@@ -331,11 +403,26 @@ SourceResult<EncodedPayload> encodePayloadText(const PayloadText& text, const Pa
     }
     if (encoded.error.empty()) {
         return EncodedPayload{.bytes = std::move(encoded.bytes),
-                              .warning = std::move(encoded.warning)};
+                              .warning = std::move(encoded.warning),
+                              .usesSendTime = time.isUsed};
     }
     return std::unexpected(makeLocatedError(
         encoded.error, source.text,
         findValueOffset(tree, text.span(), encoded.invalid).value_or(text.span().begin)));
+}
+
+/// Returns the type that the text names, or else the assigned one, which can be null.
+SourceResult<const MessageType*> findMessageType(const PayloadText& text,
+                                                 std::optional<std::uint8_t> typeByte,
+                                                 const PayloadSchema& schema) {
+    if (text.typeName() == nullptr) {
+        return schema.findAssignedType(typeByte);
+    }
+    const auto type = findNamedType(schema, *text.typeName());
+    if (!type) {
+        return std::unexpected(SourceError{type.error().phrase()});
+    }
+    return *type;
 }
 
 /// Returns the last protobuf field whose key starts at or before `offset`, or null.
@@ -442,11 +529,14 @@ std::string_view syntaxName(Syntax syntax) {
 }
 
 std::optional<Syntax> parseSyntaxName(std::string_view name) {
-    const PayloadCodec* codec = findPayloadCodec(name);
+    std::string lower(name);
+    std::ranges::transform(lower, lower.begin(), toLowerAscii);
+    const PayloadCodec* codec = findPayloadCodec(lower);
     return codec == nullptr ? std::nullopt : std::optional(codec->syntax);
 }
 
-SourceResult<EncodedPayload> encodePayload(const PayloadSource& source) {
+SourceResult<EncodedPayload> encodePayload(const PayloadSource& source, const PayloadSchema& schema,
+                                           std::optional<base::WallTime> sendTime) {
     Syntax syntax = source.syntax;
     std::optional<std::uint8_t> typeByte = source.typeByte;
     SourceResult<EncodedPayload> result;
@@ -465,7 +555,13 @@ SourceResult<EncodedPayload> encodePayload(const PayloadSource& source) {
         if (text.typeByte()) {
             typeByte = text.typeByte();
         }
-        result = encodePayloadText(text, findPayloadCodec(syntax), source);
+        const SourceResult<const MessageType*> type = findMessageType(text, typeByte, schema);
+        if (!type) {
+            return std::unexpected(type.error());
+        }
+        result = encodePayloadText(
+            text, syntax == Syntax::Protobuf ? makeProtobufCodec(*type) : findPayloadCodec(syntax),
+            source, schema, sendTime);
     }
     if (!result) {
         return result;
@@ -480,7 +576,9 @@ SourceResult<EncodedPayload> encodePayload(const PayloadSource& source) {
 
 SourceResult<PayloadSource> readPayloadSource(const std::string& text,
                                               const SourceOptions& options) {
-    const DecodedPayload sample = decodePayload(options.sample, PayloadForm::Typed);
+    const DecodedPayload sample =
+        options.sample.empty() ? DecodedPayload()
+                               : decodePayload(options.sample, PayloadForm::Typed, options.schema);
     PayloadSource source{options.syntax.value_or(Syntax::Text), text, options.typeByte};
     if (sample.isStructured()) {
         source.syntax = options.syntax.value_or(findPayloadCodec(sample.format)->syntax);
@@ -522,7 +620,8 @@ SourceResult<PayloadSource> readPayloadSource(const std::string& text,
     }
     // These syntaxes take the argument itself as their text.
     source.text = parsed.tree()->text;
-    const auto encoded = encodePayloadText(parsed, *named, {named->syntax, text});
+    const auto encoded =
+        encodePayloadText(parsed, *named, {named->syntax, text}, options.schema, std::nullopt);
     if (!encoded) {
         return std::unexpected(encoded.error());
     }
@@ -556,8 +655,10 @@ std::optional<PayloadSource> toTextSource(base::BytesView bytes) {
     return std::nullopt;
 }
 
-std::optional<PayloadSource> toJsonSource(base::BytesView bytes) {
-    if (auto source = toStructuredSource(bytes, decodePayloadTree(bytes), PayloadForm::Typed)) {
+std::optional<PayloadSource> toJsonSource(base::BytesView bytes, const PayloadSchema& schema) {
+    const DecodedPayload tree = decodePayloadTree(bytes, schema);
+    if (auto source = toStructuredSource(bytes, tree, PayloadForm::Typed, schema);
+        source && !bytes.empty()) {
         return source;
     }
     return toOuterSource(bytes);
@@ -567,8 +668,8 @@ std::optional<PayloadSource> toOuterSource(base::BytesView bytes) {
     return toStructuredSource(bytes, decodePayload(bytes), PayloadForm::Outer);
 }
 
-PayloadSource toReadableSource(base::BytesView bytes) {
-    if (auto source = toJsonSource(bytes)) {
+PayloadSource toReadableSource(base::BytesView bytes, const PayloadSchema& schema) {
+    if (auto source = toJsonSource(bytes, schema)) {
         return *std::move(source);
     }
     if (auto source = toTextSource(bytes)) {
@@ -593,7 +694,7 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
     return readings;
 }
 
-PayloadSource indentSource(PayloadSource source) {
+PayloadSource indentSource(PayloadSource source, const PayloadSchema& schema) {
     if (!findPayloadCodec(source.syntax).hasFields()) {
         return source;
     }
@@ -604,8 +705,8 @@ PayloadSource indentSource(PayloadSource source) {
     }
     PayloadSource indented = source;
     indented.text = json::write(*parsed.value, json::Layout::Indented);
-    const auto encoded = encodePayload(source);
-    return encoded && encodesTo(indented, encoded->bytes) ? indented : source;
+    const auto encoded = encodePayload(source, schema, base::WallTime());
+    return encoded && encodesTo(indented, encoded->bytes, schema) ? indented : source;
 }
 
 }  // namespace swimscope::payload

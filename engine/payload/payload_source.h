@@ -10,6 +10,8 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/phrase.h"
+#include "engine/common/base/time.h"
+#include "engine/payload/schema.h"
 
 /// Converts between a payload and the text that a user edits, for the GUI and the CLI. All
 /// functions accept untrusted input and are thread-safe.
@@ -53,6 +55,8 @@ struct EncodedPayload {
     base::Bytes bytes{};
     /// Names the first field with opaque content whose size differs from that in the sample.
     base::Phrase warning{};
+    /// True if the text has `now()`, so that it must be encoded again for each send.
+    bool usesSendTime = false;
 };
 /// The reason why a source cannot be encoded.
 struct SourceError {
@@ -64,7 +68,10 @@ struct SourceError {
 template <typename Value>
 using SourceResult = std::expected<Value, SourceError>;
 
-SourceResult<EncodedPayload> encodePayload(const PayloadSource& source);
+/// Field names need `schema`, and `now()` needs `sendTime`.
+SourceResult<EncodedPayload> encodePayload(const PayloadSource& source,
+                                           const PayloadSchema& schema = {},
+                                           std::optional<base::WallTime> sendTime = std::nullopt);
 
 /// What a user has selected besides the text.
 struct SourceOptions {
@@ -72,6 +79,7 @@ struct SourceOptions {
     std::optional<std::uint8_t> typeByte{};
     /// A received payload. Its format and type byte apply unless something else names a format.
     base::Bytes sample{};
+    PayloadSchema schema{};
 };
 /// Returns the source for typed or pasted text, which can be self-contained text or a preview.
 /// Other text is literal unless the options select a format. With the syntax Text or Hex, all text
@@ -90,11 +98,11 @@ PayloadSource toHexSource(base::BytesView bytes);
 std::optional<PayloadSource> toTextSource(base::BytesView bytes);
 /// The text of the result is the tree of decodePayloadTree(), or the outer form if the tree is too
 /// long for an editor.
-std::optional<PayloadSource> toJsonSource(base::BytesView bytes);
+std::optional<PayloadSource> toJsonSource(base::BytesView bytes, const PayloadSchema& schema = {});
 /// The text of the result is valid JSON: the value of decodePayload(), or the payload's own JSON.
 std::optional<PayloadSource> toOuterSource(base::BytesView bytes);
 /// Returns the first of the JSON, text and hex sources that exists.
-PayloadSource toReadableSource(base::BytesView bytes);
+PayloadSource toReadableSource(base::BytesView bytes, const PayloadSchema& schema = {});
 
 /// Another source for the same bytes, with which the user corrects a guess.
 struct PayloadReading {
@@ -108,6 +116,6 @@ std::vector<PayloadReading> listPayloadReadings(base::BytesView bytes, const Pay
 
 /// Puts each value on its own line, unless that would change the payload. JSON that the user has
 /// typed keeps its layout.
-PayloadSource indentSource(PayloadSource source);
+PayloadSource indentSource(PayloadSource source, const PayloadSchema& schema = {});
 
 }  // namespace swimscope::payload

@@ -10,6 +10,7 @@
 #include "engine/payload/gossip_keys.h"
 #include "engine/payload/json_document.h"
 #include "engine/payload/limits.h"
+#include "engine/payload/protobuf_guess.h"
 
 namespace swimscope::payload {
 
@@ -315,7 +316,8 @@ private:
             return true;
         }
         base::Bytes bytes;
-        if (isCall(value, kTimeCall) && codec.binaryFields == BinaryFields::Untyped) {
+        // In protobuf, the bytes of a time depend on the type of its field.
+        if (isCall(value, kTimeCall) && codec.syntax == PayloadSource::Syntax::Gob) {
             if (!encodeTime(value, bytes)) {
                 return false;
             }
@@ -466,15 +468,8 @@ bool searchFieldsForKey(base::BytesView bytes, int level) {
            searchStringsForKey(decodePayload(bytes, PayloadForm::Typed).value, level);
 }
 
-}  // namespace
-
-json::Value expandFields(const PayloadCodec& codec, json::Value typed, base::BytesView body) {
-    return expandWithinBudget(codec, std::move(typed), body,
-                              findPayloadCodec(PayloadSource::Syntax::Gob));
-}
-
-DecodedPayload decodeComparedTree(base::BytesView bytes) {
-    DecodedPayload decoded = decodePayload(bytes, PayloadForm::Typed);
+/// `decoded` has the typed form of `bytes`.
+DecodedPayload expandForComparison(DecodedPayload decoded, base::BytesView bytes) {
     if (!decoded.isStructured()) {
         return decoded;
     }
@@ -485,9 +480,46 @@ DecodedPayload decodeComparedTree(base::BytesView bytes) {
     if (isGob) {
         decoded.value = gob.decode(body, PayloadForm::Typed).value_or(json::Value());
     }
-    decoded.value = expandWithinBudget(isGob ? gob : *findPayloadCodec(decoded.format),
-                                       std::move(decoded.value), body, gob);
+    decoded.value =
+        expandWithinBudget(isGob ? gob : makeCodec(decoded), std::move(decoded.value), body, gob);
     return decoded;
+}
+
+}  // namespace
+
+json::Value expandFields(const PayloadCodec& codec, json::Value typed, base::BytesView body) {
+    return expandWithinBudget(codec, std::move(typed), body,
+                              findPayloadCodec(PayloadSource::Syntax::Gob));
+}
+
+json::Value expandField(const PayloadCodec& codec, json::Value field) {
+    const std::string& content = isBinaryField(field) ? field.children.back().text : field.text;
+    FieldExpander(findDecodingBudget(content.size()), findPayloadCodec(PayloadSource::Syntax::Gob))
+        .expand(codec, field, /*level=*/0);
+    return field;
+}
+
+DecodedPayload decodeComparedTree(base::BytesView bytes) {
+    return expandForComparison(decodePayload(bytes, PayloadForm::Typed), bytes);
+}
+
+std::array<DecodedPayload, 2> decodeComparedTrees(base::BytesView first, base::BytesView second,
+                                                  const PayloadSchema& schema) {
+    DecodedPayload a = decodePayload(first, PayloadForm::Typed, schema);
+    DecodedPayload b = decodePayload(second, PayloadForm::Typed, schema);
+    if (a.type != b.type) {
+        return decodeComparedTrees(first, second, {});
+    }
+    if (a.type == nullptr && a.format == DecodedPayload::Format::Protobuf && b.format == a.format) {
+        const base::BytesView bodies[] = {first.subspan(a.typeByte ? 1 : 0),
+                                          second.subspan(b.typeByte ? 1 : 0)};
+        if (std::vector<json::Value> values = guessMessages(bodies, PayloadForm::Typed);
+            !values.empty()) {
+            a.value = std::move(values[0]);
+            b.value = std::move(values[1]);
+        }
+    }
+    return {expandForComparison(std::move(a), first), expandForComparison(std::move(b), second)};
 }
 
 json::Value wrapInFormatCall(const PayloadCodec& codec, json::Value tree) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <array>
+
 #include "engine/payload/payload_codec.h"
 
 /// The tree of a payload is its typed form, in which the content of each binary field is decoded
@@ -11,8 +13,15 @@ namespace swimscope::payload {
 /// share one findDecodingBudget(). Known gossip keys in binary fields are masked.
 json::Value expandFields(const PayloadCodec& codec, json::Value typed, base::BytesView body);
 
+/// Like expandFields(), for one string or binary field of a typed form.
+json::Value expandField(const PayloadCodec& codec, json::Value field);
+
 /// Like decodePayloadTree(), but decodes gob at every level with decodeGobForComparison().
 DecodedPayload decodeComparedTree(base::BytesView bytes);
+/// Like decodeComparedTree(), but a protobuf field has the same key in both trees. They have names
+/// only if the same type fits both.
+std::array<DecodedPayload, 2> decodeComparedTrees(base::BytesView first, base::BytesView second,
+                                                  const PayloadSchema& schema);
 
 /// Returns the call that selects the format of `codec` for `tree`, or `tree` itself for JSON.
 json::Value wrapInFormatCall(const PayloadCodec& codec, json::Value tree);

@@ -1,417 +1,360 @@
-#include "engine/payload/protobuf_json.h"
-
 #include <algorithm>
-#include <bit>
-#include <cfloat>
-#include <charconv>
-#include <cmath>
+#include <map>
 #include <span>
 #include <utility>
 #include <vector>
 
-#include <google/protobuf/io/coded_stream.h>
-
-#include "engine/payload/json_scalars.h"
 #include "engine/payload/limits.h"
+#include "engine/payload/protobuf_guess.h"
+#include "engine/payload/protobuf_json.h"
+#include "engine/payload/protobuf_scalars.h"
 
 namespace swimscope::payload {
 
 namespace {
 
-using google::protobuf::io::CodedOutputStream;
+/// Consecutive values of one field with one wire type.
+using Repetitions = std::span<const WireField>;
 
-constexpr int kMaxProtobufDepth = 16;
-/// Schemas number their fields from 1, whereas random bytes mostly give huge numbers.
-constexpr std::uint64_t kMaxGuessedFieldNumber = 2047;
-constexpr std::uint64_t kMaxFieldNumber = (1u << 29) - 1;
+/// The default limit of Go's and Google's parsers is higher, but each level also nests the text.
+constexpr int kMaxNamedDepth = 100;
 
-/// The low three bits of a tag.
-enum WireType : std::uint32_t { Varint = 0, Fixed64 = 1, LengthDelimited = 2, Fixed32 = 5 };
+/// Returns true if a later field of the same oneof replaces `field`.
+bool isReplacedInOneof(const MessageType& type, const SchemaField& field, Repetitions later) {
+    return field.oneof && std::ranges::any_of(type.fields, [&](const SchemaField& other) {
+               return &other != &field && other.oneof == field.oneof &&
+                      std::ranges::contains(later, other.number, &WireField::number);
+           });
+}
 
-struct WireField {
-    std::uint64_t number = 0;
-    std::uint64_t wireType = Varint;
-    /// The value of a varint or a fixed-width field.
-    std::uint64_t bits = 0;
-    base::BytesView content{};
+std::int64_t readSelector(const SchemaField& selector, Repetitions siblings) {
+    std::int64_t number = selector.defaultNumber();
+    for (const WireField& sibling : siblings) {
+        if (sibling.number == selector.number) {
+            number = static_cast<std::int64_t>(sibling.bits);
+        }
+    }
+    return number;
+}
+
+/// The content types of the bytes fields in one message.
+class VariantSelector {
+public:
+    explicit VariantSelector(Repetitions siblings) : m_siblings(siblings) {}
+
+    const SchemaField* select(const SchemaField& field) {
+        const auto variant = std::ranges::find_if(field.variants, [this](const SchemaField& each) {
+            return read(*each.selector) == each.selected;
+        });
+        return variant != field.variants.end() ? &*variant : &field;
+    }
+
+    /// Returns the role of a bytes field. It has a condition if the message has exactly one enum,
+    /// which then often states the type of the content.
+    std::string nameRole(const MessageType& owner, const SchemaField& field) {
+        const auto isEnum = [](const SchemaField& other) {
+            return other.enumeration != nullptr && !other.isRepeated;
+        };
+        if (std::ranges::count_if(owner.fields, isEnum) != 1) {
+            return owner.name + '.' + field.name;
+        }
+        const SchemaField& selector = *std::ranges::find_if(owner.fields, isEnum);
+        const std::string* name = selector.enumeration->findName(read(selector));
+        return owner.name + '[' + selector.name + '=' +
+               (name != nullptr ? *name : std::to_string(read(selector))) + "]." + field.name;
+    }
+
+private:
+    std::int64_t read(const SchemaField& selector) {
+        const auto [entry, isNew] = m_numbers.try_emplace(selector.number);
+        if (isNew) {
+            entry->second = readSelector(selector, m_siblings);
+        }
+        return entry->second;
+    }
+
+    const Repetitions m_siblings;
+    /// Keeps the time linear for a payload that alternates between fields.
+    std::map<std::uint32_t, std::int64_t> m_numbers;
 };
-using WireFields = std::vector<WireField>;
 
-/// Rejects a padded varint, which would be encoded differently.
-std::optional<std::uint64_t> takeShortestVarint(base::BytesView& bytes) {
-    const base::BytesView start = bytes;
-    const std::optional<std::uint64_t> number = base::takeVarint(bytes);
-    if (!number) {
-        return std::nullopt;
-    }
-    std::uint8_t shortest[10];
-    std::uint8_t* end = CodedOutputStream::WriteVarint64ToArray(*number, shortest);
-    const base::BytesView taken = start.first(start.size() - bytes.size());
-    return std::equal(shortest, end, taken.begin(), taken.end()) ? number : std::nullopt;
+bool hasPlainString(const json::Value& value) {
+    return value.type == json::Type::String ||
+           (value.type == json::Type::Array && std::ranges::any_of(value.children, hasPlainString));
 }
 
-std::optional<base::BytesView> takeWireBytes(base::BytesView& bytes,
-                                             std::optional<std::uint64_t> count) {
-    if (!count || *count > bytes.size()) {
-        return std::nullopt;
-    }
-    const base::BytesView taken = bytes.first(static_cast<std::size_t>(*count));
-    bytes = bytes.subspan(taken.size());
-    return taken;
-}
-
-bool takeWireValue(base::BytesView& bytes, WireField& field) {
-    if (field.wireType == Varint) {
-        const auto number = takeShortestVarint(bytes);
-        field.bits = number.value_or(0);
-        return number.has_value();
-    }
-    if (field.wireType == LengthDelimited) {
-        const auto length = takeShortestVarint(bytes);
-        const auto content = takeWireBytes(bytes, length);
-        field.content = content.value_or(base::BytesView());
-        return content.has_value();
-    }
-    if (field.wireType != Fixed64 && field.wireType != Fixed32) {
+bool isPlainMapEntry(const json::Value& entry) {
+    const std::vector<json::Value>& parts = entry.children;
+    const bool startsWithKey = !parts.empty() && parts[0].key == "key" && parts[0].children.empty();
+    if (!startsWithKey || parts.size() > 2) {
         return false;
     }
-    const auto content = takeWireBytes(bytes, field.wireType == Fixed64 ? 8 : 4);
-    for (std::size_t i = 0; content && i < content->size(); ++i) {
-        field.bits |= std::uint64_t{(*content)[i]} << (8 * i);
-    }
-    return content.has_value();
+    return parts.size() == 1 || (parts[1].key == "value" && parts[1].type != json::Type::Array);
 }
 
-/// Does not descend into the fields, so that a failed guess costs only one pass.
-std::optional<WireFields> splitFields(base::BytesView bytes) {
-    WireFields fields;
-    while (!bytes.empty()) {
-        const std::uint64_t tag = takeShortestVarint(bytes).value_or(0);
-        WireField field{tag >> 3, tag & 7};
-        const bool isPlausible = field.number > 0 && field.number <= kMaxGuessedFieldNumber;
-        if (!isPlausible || !takeWireValue(bytes, field)) {
-            return std::nullopt;
+void convertToMap(json::Value& entries, PayloadForm form) {
+    entries.type = json::Type::Object;
+    for (json::Value& entry : entries.children) {
+        json::Value key = std::move(entry.children.front());
+        json::Value value =
+            entry.children.size() == 2 ? std::move(entry.children[1]) : json::Value();
+        value.key = std::move(key.text);
+        value.hasLiteralKey = key.type != json::Type::String && form == PayloadForm::Typed;
+        entry = std::move(value);
+    }
+}
+
+/// Each function returns false if the type does not fit.
+class NamedDecoder {
+public:
+    NamedDecoder(PayloadForm form, std::vector<BytesField>* bytesFields)
+        : m_form(form), m_bytesFields(bytesFields) {}
+
+    std::size_t explainedBytes() const { return m_explained; }
+
+    /// Unlike a nested message, a payload must have a known field.
+    bool decodePayload(base::BytesView bytes, const MessageType& type, int depth,
+                       json::Value& out) {
+        const std::size_t before = m_explained;
+        if (decodeMessage(bytes, type, depth, out) && (bytes.empty() || m_explained > before)) {
+            return true;
         }
-        fields.push_back(field);
+        m_explained = before;
+        return false;
     }
-    return fields.empty() ? std::nullopt : std::optional(std::move(fields));
-}
 
-std::optional<std::vector<WireFields>> splitDelimitedMessages(base::BytesView bytes) {
-    std::vector<WireFields> messages;
-    while (!bytes.empty()) {
-        const auto length = takeShortestVarint(bytes);
-        const auto content = takeWireBytes(bytes, length);
-        std::optional<WireFields> fields = content ? splitFields(*content) : std::nullopt;
-        if (!fields) {
-            return std::nullopt;
+private:
+    bool decodeMessage(base::BytesView bytes, const MessageType& type, int depth,
+                       json::Value& out) {
+        WireFields fields;
+        if (depth > kMaxNamedDepth || !splitFields(bytes, kMaxFieldNumber, fields)) {
+            return false;
         }
-        messages.push_back(*std::move(fields));
-    }
-    return messages;
-}
-
-json::Value convertProtobufMessage(const WireFields& fields, int depth, PayloadForm form);
-
-/// Returns an object for one message, and an array for length-prefixed messages.
-std::optional<json::Value> guessMessages(base::BytesView bytes, int depth, PayloadForm form) {
-    if (bytes.empty() || depth > kMaxProtobufDepth) {
-        return std::nullopt;
-    }
-    const auto single = splitFields(bytes);
-    // A length can pass for a tag. Encoders write the fields in order, which chance rarely does.
-    if (single && std::ranges::is_sorted(*single, {}, &WireField::number)) {
-        return convertProtobufMessage(*single, depth, form);
-    }
-    const auto messages = splitDelimitedMessages(bytes);
-    if (!messages) {
-        return single ? std::optional(convertProtobufMessage(*single, depth, form)) : std::nullopt;
-    }
-    json::Value array{json::Type::Array};
-    for (const WireFields& fields : *messages) {
-        array.children.push_back(convertProtobufMessage(fields, depth, form));
-    }
-    return array;
-}
-
-/// Small integers are denormal as floats, and hashes are mostly huge or tiny.
-bool isOrdinaryFloat(double number) {
-    return std::abs(number) >= 1e-9 && std::abs(number) <= 1e15;
-}
-
-/// Returns the suffix of the key, and the value.
-std::pair<std::string_view, json::Value> guessFieldValue(const WireField& field, int depth,
-                                                         PayloadForm form) {
-    if (field.wireType == Varint) {
-        return {"", json::makeNumber(std::to_string(static_cast<std::int64_t>(field.bits)))};
-    }
-    if (field.wireType == Fixed64) {
-        if (const auto number = std::bit_cast<double>(field.bits); isOrdinaryFloat(number)) {
-            return {":double", makeFloatValue(number)};
-        }
-        return {":fixed64", json::makeNumber(std::to_string(field.bits))};
-    }
-    if (field.wireType == Fixed32) {
-        const auto number = std::bit_cast<float>(static_cast<std::uint32_t>(field.bits));
-        json::Value value = makeFloatValue(number);
-        // The encoder rounds twice, first to a double.
-        if (isOrdinaryFloat(number) && static_cast<float>(*readFloatValue(value)) == number) {
-            return {":float", std::move(value)};
-        }
-        return {":fixed32", json::makeNumber(std::to_string(field.bits))};
-    }
-    // The tag of a string in field 1 is a line break, with which text rarely starts.
-    const bool isText = base::isPrintableUtf8(field.content);
-    if (!isText || base::asText(field.content).starts_with('\n')) {
-        if (auto nested = guessMessages(field.content, depth + 1, form)) {
-            return {nested->type == json::Type::Array ? ":delimited" : "", *std::move(nested)};
-        }
-    }
-    if (isText) {
-        return {"", json::makeString(base::asText(field.content))};
-    }
-    if (form == PayloadForm::Typed) {
-        return {"", makeBytesCall(kBytesCall, field.content)};
-    }
-    return {":bytes", json::makeString(base::toHex(field.content))};
-}
-
-json::Value convertProtobufMessage(const WireFields& fields, int depth, PayloadForm form) {
-    json::Value message{json::Type::Object};
-    for (const WireField& field : fields) {
-        auto [suffix, value] = guessFieldValue(field, depth, form);
-        const std::string key = std::to_string(field.number).append(suffix);
-        const bool isRepetition = !message.children.empty() && message.children.back().key == key;
-        if (!isRepetition || value.type == json::Type::Array) {
-            message.add(key, std::move(value));
-            continue;
-        }
-        json::Value& repeated = message.children.back();
-        if (repeated.type != json::Type::Array) {
-            json::Value first = std::exchange(repeated, {json::Type::Array, {}, {}, key});
-            repeated.add({}, std::move(first));
-        }
-        repeated.add({}, std::move(value));
-    }
-    return message;
-}
-
-void appendWireVarint(base::Bytes& out, std::uint64_t number) {
-    std::uint8_t bytes[10];
-    out.insert(out.end(), bytes, CodedOutputStream::WriteVarint64ToArray(number, bytes));
-}
-
-void appendWithLength(base::Bytes& out, base::BytesView content) {
-    appendWireVarint(out, content.size());
-    out.insert(out.end(), content.begin(), content.end());
-}
-
-/// Accepts the signed and the unsigned 64-bit range, and Booleans.
-std::optional<std::uint64_t> readIntegerBits(const json::Value& value) {
-    if (value.type == json::Type::Bool) {
-        return value.text == "true" ? 1u : 0u;
-    }
-    if (const auto number = value.toInteger()) {
-        return static_cast<std::uint64_t>(*number);
-    }
-    return readUnsignedValue(value);
-}
-
-std::optional<std::uint64_t> readZigZagBits(const json::Value& value) {
-    const auto number = value.toInteger();
-    if (!number) {
-        return std::nullopt;
-    }
-    return (static_cast<std::uint64_t>(*number) << 1) ^ static_cast<std::uint64_t>(*number >> 63);
-}
-
-std::optional<std::uint64_t> readFixed32Bits(const json::Value& value) {
-    const auto number = value.toInteger();
-    if (!number || *number < INT32_MIN || *number > std::int64_t{UINT32_MAX}) {
-        return std::nullopt;
-    }
-    return static_cast<std::uint32_t>(*number);
-}
-
-std::optional<std::uint64_t> readDoubleBits(const json::Value& value) {
-    const auto number = readFloatValue(value);
-    return number ? std::optional(std::bit_cast<std::uint64_t>(*number)) : std::nullopt;
-}
-
-std::optional<std::uint64_t> readFloatBits(const json::Value& value) {
-    const auto number = readFloatValue(value);
-    if (!number || (std::isfinite(*number) && std::abs(*number) > FLT_MAX)) {
-        return std::nullopt;
-    }
-    return std::bit_cast<std::uint32_t>(static_cast<float>(*number));
-}
-
-struct NumberType {
-    std::string_view name;
-    WireType wireType;
-    std::optional<std::uint64_t> (*read)(const json::Value&);
-};
-constexpr NumberType kNumberTypes[] = {
-    {"", Varint, readIntegerBits},         {"sint", Varint, readZigZagBits},
-    {"fixed64", Fixed64, readIntegerBits}, {"fixed32", Fixed32, readFixed32Bits},
-    {"double", Fixed64, readDoubleBits},   {"float", Fixed32, readFloatBits},
-};
-
-/// A key of a message, such as "3:double".
-struct FieldKey {
-    std::string_view text;
-    std::uint64_t number = 0;
-    std::string_view type{};
-};
-
-base::Status appendNumberField(base::Bytes& out, const FieldKey& key, const NumberType& type,
-                               const json::Value& value) {
-    const std::optional<std::uint64_t> bits = type.read(value);
-    if (!bits) {
-        return makeValueError(
-            key.text, type.name.empty()
-                          ? base::phrase("an integer, a string or an object, or a key such as "
-                                         "\"1:double\"")
-                          : base::phrase("a number that fits {0}", type.name));
-    }
-    appendWireVarint(out, key.number << 3 | type.wireType);
-    if (type.wireType == Varint) {
-        appendWireVarint(out, *bits);
-        return {};
-    }
-    for (int shift = 0; shift < (type.wireType == Fixed64 ? 64 : 32); shift += 8) {
-        out.push_back(static_cast<std::uint8_t>(*bits >> shift));
-    }
-    return {};
-}
-
-base::Result<base::Bytes> encodePackedVarints(const FieldKey& key, const json::Value& array) {
-    base::Bytes content;
-    for (const json::Value& element : array.children) {
-        const auto bits = readIntegerBits(element);
-        if (!bits) {
-            return makeValueError(key.text, base::phrase("an integer"));
-        }
-        appendWireVarint(content, *bits);
-    }
-    return content;
-}
-
-/// `current` follows the encoding, so after an error it points to the invalid value.
-base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::Value*& current);
-
-base::Result<base::Bytes> encodeFieldContent(const FieldKey& key, const json::Value& value,
-                                             const json::Value*& current) {
-    const auto binary = findCallArgument(value, kBytesCall);
-    if (binary && (key.type.empty() || key.type == "bytes")) {
-        return base::toBytes(*binary);
-    }
-    if (key.type.empty() && value.type == json::Type::String) {
-        return base::toBytes(std::string_view(value.text));
-    }
-    if (key.type.empty()) {
-        return encodeMessages(value, current);
-    }
-    if (key.type == "bytes") {
-        if (auto bytes = readHexValue(value)) {
-            return *std::move(bytes);
-        }
-        return makeValueError(key.text, base::phrase("pairs of hex digits"));
-    }
-    if (key.type != "packed" && key.type != "delimited") {
-        return base::Error{
-            base::phrase("Invalid type in \"{0}\": expected double, float, fixed64, fixed32, sint, "
-                         "bytes, packed or delimited",
-                         base::printable(key.text.substr(0, kMaxQuotedName)))};
-    }
-    if (value.type != json::Type::Array) {
-        return makeValueError(key.text, base::phrase("an array"));
-    }
-    return key.type == "packed" ? encodePackedVarints(key, value) : encodeMessages(value, current);
-}
-
-base::Status appendWireField(base::Bytes& out, const FieldKey& key, const json::Value& value,
-                             const json::Value*& current) {
-    current = &value;
-    const bool hasLength = value.type == json::Type::String || value.type == json::Type::Object ||
-                           value.type == json::Type::Call;
-    const auto type = std::ranges::find(kNumberTypes, key.type, &NumberType::name);
-    if (type != std::end(kNumberTypes) && !(key.type.empty() && hasLength)) {
-        return appendNumberField(out, key, *type, value);
-    }
-    const base::Result<base::Bytes> content = encodeFieldContent(key, value, current);
-    if (!content) {
-        return content.error();
-    }
-    appendWireVarint(out, key.number << 3 | LengthDelimited);
-    appendWithLength(out, *content);
-    return {};
-}
-
-std::optional<FieldKey> parseFieldKey(std::string_view text) {
-    FieldKey key{text};
-    const std::string_view digits = text.substr(0, text.find(':'));
-    const char* end = digits.data() + digits.size();
-    const bool isNumber = std::from_chars(digits.data(), end, key.number).ptr == end;
-    if (!isNumber || key.number == 0 || key.number > kMaxFieldNumber) {
-        return std::nullopt;
-    }
-    key.type = text.substr(std::min(digits.size() + 1, text.size()));
-    return key;
-}
-
-base::Result<base::Bytes> encodeProtobufMessage(const json::Value& message,
-                                                const json::Value*& current) {
-    current = &message;
-    if (message.type != json::Type::Object) {
-        return base::Error{base::phrase("Invalid protobuf message: expected an object")};
-    }
-    base::Bytes out;
-    for (const json::Value& field : message.children) {
-        const std::optional<FieldKey> key = parseFieldKey(field.key);
-        if (!key) {
-            current = &field;
-            return base::Error{base::phrase("Invalid key \"{0}\": expected a field number",
-                                            base::printable(field.key.substr(0, kMaxQuotedName)))};
-        }
-        const bool isRepeated =
-            field.type == json::Type::Array && key->type != "packed" && key->type != "delimited";
-        for (const json::Value& value :
-             isRepeated ? std::span(field.children) : std::span(&field, 1)) {
-            if (const base::Status status = appendWireField(out, *key, value, current); !status) {
-                return status.error();
+        out.type = json::Type::Object;
+        out.children.reserve(std::min(type.fields.size(), fields.size()));
+        VariantSelector variants(fields);
+        for (Repetitions rest = fields; !rest.empty();) {
+            const WireField& first = rest.front();
+            const auto end = std::ranges::find_if(rest, [&first](const WireField& next) {
+                return next.number != first.number || next.wireType != first.wireType;
+            });
+            const Repetitions values(rest.begin(), end);
+            rest = rest.subspan(values.size());
+            const SchemaField* field = type.findField(first.number);
+            if (field != nullptr && !acceptsWireType(*field, first.wireType)) {
+                return false;
+            }
+            if (field == nullptr ||
+                isReplacedInOneof(type, *field,
+                                  rest.first(std::min(rest.size(), kMaxOneofLookahead)))) {
+                addGuessedField(out, std::to_string(first.number), values, m_form);
+                continue;
+            }
+            if (field->kind == FieldKind::Bytes && m_bytesFields != nullptr) {
+                listBytesField(variants.nameRole(type, *field), first.content);
+            }
+            if (!addField(out, *variants.select(*field), values, depth)) {
+                return false;
             }
         }
+        return true;
     }
-    return out;
-}
 
-base::Result<base::Bytes> encodeMessages(const json::Value& value, const json::Value*& current) {
-    if (value.type != json::Type::Array) {
-        return encodeProtobufMessage(value, current);
-    }
-    base::Bytes out;
-    for (const json::Value& element : value.children) {
-        const base::Result<base::Bytes> message = encodeProtobufMessage(element, current);
-        if (!message) {
-            return message.error();
+    static bool acceptsWireType(const SchemaField& field, WireType wireType) {
+        const NumberCodec* codec = findNumberCodec(field.kind);
+        if (wireType == WireType::LengthDelimited) {
+            return codec == nullptr || field.isRepeated;
         }
-        appendWithLength(out, *message);
+        if (field.kind == FieldKind::Missing) {
+            return wireType == WireType::Varint;
+        }
+        return codec != nullptr && codec->wireType == wireType;
     }
-    return out;
-}
+
+    bool addField(json::Value& out, const SchemaField& field, Repetitions values, int depth) {
+        for (const WireField& value : values) {
+            m_explained += value.size - value.content.size();
+        }
+        if (field.kind == FieldKind::Missing) {
+            addGuessedField(out, field.name, values, m_form);
+            // A message or an enum is never a string, so the encoder refuses one under that name.
+            if (json::Value& added = out.children.back();
+                added.key == field.name && hasPlainString(added)) {
+                added.key = std::to_string(field.number);
+            }
+        } else if (field.kind == FieldKind::Message) {
+            return addMessages(out, field, values, depth);
+        } else if (field.kind == FieldKind::String) {
+            addStrings(out, field, values);
+        } else if (field.kind == FieldKind::Bytes) {
+            addBytes(out, field, values, depth);
+        } else if (values.front().wireType == WireType::LengthDelimited) {
+            return std::ranges::all_of(
+                values, [&](const WireField& value) { return addPacked(out, field, value); });
+        } else {
+            addNumbers(out, field, values);
+        }
+        return true;
+    }
+
+    /// Adds an array for a repeated field, and otherwise one member per value. `convert` fills a
+    /// value. If it returns false, nothing is added.
+    template <typename Convert>
+    static bool addValues(json::Value& out, const SchemaField& field, std::string_view suffix,
+                          Repetitions values, const Convert& convert) {
+        const std::size_t start = out.children.size();
+        json::Value& parent = field.isRepeated ? out.children.emplace_back(json::Type::Array) : out;
+        if (field.isRepeated) {
+            parent.children.reserve(values.size());
+        }
+        const bool isConverted = std::ranges::all_of(values, [&](const WireField& value) {
+            return convert(value, parent.children.emplace_back());
+        });
+        if (!isConverted) {
+            out.children.resize(start);
+        }
+        for (json::Value& added : std::span(out.children).subspan(start)) {
+            added.key.assign(field.name).append(suffix);
+        }
+        return isConverted;
+    }
+
+    static bool convertNumber(const SchemaField& field, std::uint64_t bits, json::Value& out) {
+        const std::string* name = field.enumeration != nullptr
+                                      ? field.enumeration->findName(static_cast<std::int64_t>(bits))
+                                      : nullptr;
+        std::optional<json::Value> value =
+            name != nullptr ? json::makeString(*name) : findNumberCodec(field.kind)->format(bits);
+        if (!value) {
+            return false;
+        }
+        out = *std::move(value);
+        return true;
+    }
+
+    static void addNumbers(json::Value& out, const SchemaField& field, Repetitions values) {
+        const auto convert = [&field](const WireField& value, json::Value& number) {
+            return convertNumber(field, value.bits, number);
+        };
+        if (addValues(out, field, field.isPacked ? ":unpacked" : "", values, convert)) {
+            return;
+        }
+        static const std::map<WireType, std::string_view> kRawSuffixes{
+            {WireType::Varint, ":varint"},
+            {WireType::Fixed64, ":fixed64"},
+            {WireType::Fixed32, ":fixed32"}};
+        addValues(out, field, kRawSuffixes.at(values.front().wireType), values,
+                  [](const WireField& value, json::Value& number) {
+                      number = json::makeNumber(std::to_string(value.bits));
+                      return true;
+                  });
+    }
+
+    bool addPacked(json::Value& out, const SchemaField& field, const WireField& value) {
+        json::Value array{json::Type::Array};
+        bool isExact = !value.content.empty();
+        for (base::BytesView rest = value.content; !rest.empty();) {
+            const auto bits = takeWireNumber(rest, findNumberCodec(field.kind)->wireType);
+            if (!bits) {
+                return false;
+            }
+            if (!convertNumber(field, *bits, array.children.emplace_back())) {
+                isExact = false;
+            }
+        }
+        if (isExact) {
+            m_explained += value.content.size();
+            out.add(field.isPacked ? field.name : field.name + ":packed", std::move(array));
+        } else {
+            out.add(field.name + ":bytes", json::makeString(base::toHex(value.content)));
+        }
+        return true;
+    }
+
+    void addStrings(json::Value& out, const SchemaField& field, Repetitions values) {
+        const auto convert = [this](const WireField& value, json::Value& text) {
+            if (base::isPrintableUtf8(value.content)) {
+                m_explained += value.content.size();
+            } else if (findInvalidUtf8(base::asText(value.content)) != std::string_view::npos) {
+                return false;
+            }
+            text.type = json::Type::String;
+            text.text = base::asText(value.content);
+            return true;
+        };
+        if (!addValues(out, field, "", values, convert)) {
+            addOpaque(out, field, values);
+        }
+    }
+
+    void addBytes(json::Value& out, const SchemaField& field, Repetitions values, int depth) {
+        const auto convert = [&](const WireField& value, json::Value& message) {
+            return decodePayload(value.content, *field.message, depth + 1, message);
+        };
+        if (field.message == nullptr || !addValues(out, field, "", values, convert)) {
+            addOpaque(out, field, values);
+        }
+    }
+
+    void addOpaque(json::Value& out, const SchemaField& field, Repetitions values) const {
+        const bool isTyped = m_form == PayloadForm::Typed;
+        addValues(out, field, isTyped ? "" : ":bytes", values,
+                  [isTyped](const WireField& value, json::Value& bytes) {
+                      bytes = isTyped ? makeBytesCall(kBytesCall, value.content)
+                                      : json::makeString(base::toHex(value.content));
+                      return true;
+                  });
+    }
+
+    bool addMessages(json::Value& out, const SchemaField& field, Repetitions values, int depth) {
+        const auto convert = [&](const WireField& value, json::Value& message) {
+            if (auto time = formatTimeMessage(*field.message, value.content, m_form)) {
+                m_explained += value.content.size();
+                message = *std::move(time);
+                return true;
+            }
+            return decodeMessage(value.content, *field.message, depth + 1, message);
+        };
+        if (!addValues(out, field, "", values, convert)) {
+            return false;
+        }
+        json::Value& added = out.children.back();
+        if (field.isMap() && std::ranges::all_of(added.children, isPlainMapEntry)) {
+            convertToMap(added, m_form);
+        }
+        return true;
+    }
+
+    void listBytesField(std::string name, base::BytesView content) {
+        if (!content.empty() && !std::ranges::contains(*m_bytesFields, name, &BytesField::name)) {
+            m_bytesFields->push_back({std::move(name), content});
+        }
+    }
+
+    /// Bounds the time for a payload that alternates between fields.
+    static constexpr std::size_t kMaxOneofLookahead = 64;
+
+    const PayloadForm m_form;
+    std::vector<BytesField>* const m_bytesFields;
+    std::size_t m_explained = 0;
+};
 
 json::Value readPackedVarints(const WireField& field) {
     json::Value array{json::Type::Array};
     base::BytesView rest = field.content;
-    while (const std::optional<std::uint64_t> bits = takeShortestVarint(rest)) {
+    while (const std::optional<std::uint64_t> bits = takeWireNumber(rest, WireType::Varint)) {
         array.add({}, json::makeNumber(std::to_string(static_cast<std::int64_t>(*bits))));
     }
     return array;
 }
 
 json::Value readNestedMessages(const WireField& field) {
-    return guessMessages(field.content, 1, PayloadForm::Outer).value_or(json::Value());
+    return decodeProtobuf(field.content).value_or(json::Value());
+}
+
+template <FieldKind kKind>
+json::Value readNumberField(const WireField& field) {
+    return findNumberCodec(kKind)->format(field.bits).value_or(json::Value());
 }
 
 /// One way to read a field. It applies only if its result encodes to the same bytes.
@@ -420,22 +363,13 @@ struct FieldReading {
     json::Value (*read)(const WireField& field);
 };
 constexpr FieldReading kFieldReadings[] = {
-    {"", [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
-    {":sint",
-     [](const WireField& field) {
-         const std::uint64_t bits = (field.bits >> 1) ^ (0 - (field.bits & 1));
-         return json::makeNumber(std::to_string(static_cast<std::int64_t>(bits)));
-     }},
-    {":fixed64",
-     [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
-    {":fixed32",
-     [](const WireField& field) { return json::makeNumber(std::to_string(field.bits)); }},
-    {":double",
-     [](const WireField& field) { return makeFloatValue(std::bit_cast<double>(field.bits)); }},
-    {":float",
-     [](const WireField& field) {
-         return makeFloatValue(std::bit_cast<float>(static_cast<std::uint32_t>(field.bits)));
-     }},
+    {"", readNumberField<FieldKind::UInt64>},
+    {"", readNumberField<FieldKind::Int64>},
+    {":sint", readNumberField<FieldKind::SInt64>},
+    {":fixed64", readNumberField<FieldKind::Fixed64>},
+    {":fixed32", readNumberField<FieldKind::Fixed32>},
+    {":double", readNumberField<FieldKind::Double>},
+    {":float", readNumberField<FieldKind::Float>},
     {"", [](const WireField& field) { return json::makeString(base::asText(field.content)); }},
     {"", readNestedMessages},
     {":delimited", readNestedMessages},
@@ -446,36 +380,45 @@ constexpr FieldReading kFieldReadings[] = {
 }  // namespace
 
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes, PayloadForm form) {
-    return bytes.size() <= kMaxDecodedBytes ? guessMessages(bytes, 0, form) : std::nullopt;
+    if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
+        return std::nullopt;
+    }
+    std::vector<json::Value> messages = guessMessages({&bytes, 1}, form);
+    return messages.empty() ? std::nullopt : std::optional(std::move(messages.front()));
 }
 
-EncodedValue encodeProtobuf(const json::Value& value) {
-    const json::Value* current = &value;
-    base::Result<base::Bytes> bytes = encodeMessages(value, current);
-    if (!bytes) {
-        return {.error = bytes.error().phrase(), .invalid = current};
+std::optional<NamedMessage> decodeProtobuf(base::BytesView bytes, PayloadForm form,
+                                           const MessageType& type,
+                                           std::vector<BytesField>* bytesFields) {
+    NamedDecoder decoder(form, bytesFields);
+    NamedMessage message;
+    if (bytes.size() > kMaxDecodedBytes ||
+        !decoder.decodePayload(bytes, type, /*depth=*/0, message.value)) {
+        return std::nullopt;
     }
-    return {*std::move(bytes)};
+    message.explainedBytes = decoder.explainedBytes();
+    return message;
 }
 
 std::vector<json::Value> listProtobufFieldReadings(base::BytesView bytes) {
-    const std::optional<WireFields> repetitions = splitFields(bytes);
+    WireFields repetitions;
     std::vector<json::Value> readings;
-    if (!repetitions) {
+    if (bytes.empty() || !splitFields(bytes, kMaxFieldNumber, repetitions)) {
         return readings;
     }
     for (const FieldReading& reading : kFieldReadings) {
         json::Value values{json::Type::Array};
-        for (const WireField& repetition : *repetitions) {
+        for (const WireField& repetition : repetitions) {
             values.add({}, reading.read(repetition));
         }
         json::Value message{json::Type::Object};
-        message.add(std::to_string(repetitions->front().number).append(reading.suffix),
+        message.add(std::to_string(repetitions.front().number).append(reading.suffix),
                     values.children.size() == 1 ? values.children.front() : values);
         // The text is what the user edits, and it cannot hold a string that is not valid UTF-8.
         const std::string text = json::write(message);
         const std::optional<json::Value> parsed = json::parse(text, kMaxJsonDepth);
-        if (parsed && base::equal(encodeProtobuf(*parsed).bytes, bytes)) {
+        const bool isNew = !std::ranges::contains(readings, message.children.front());
+        if (isNew && parsed && base::equal(encodeProtobuf(*parsed).bytes, bytes)) {
             readings.push_back(std::move(message.children.front()));
         }
     }

@@ -1,15 +1,20 @@
 #include <algorithm>
 #include <string>
 
+#include "engine/payload/comparison.h"
+#include "engine/payload/field_values.h"
 #include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 #include "engine/payload/payload_tree.h"
+#include "engine/payload/protobuf_json.h"
+#include "engine/payload/type_suggestions.h"
 #include "tests/fuzz/fuzz_security.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/support/sensor_schema.h"
 
-/// Treats each input as a received payload, and as typed text. In the second case, the bytes after
-/// the first zero are the sample.
+/// Treats each input as a received payload with and without a schema, and as typed text. In the
+/// second case, the bytes after the first zero are the sample.
 namespace swimscope::fuzz {
 namespace {
 
@@ -92,6 +97,35 @@ void editPayload(const base::Bytes& bytes) {
     }
 }
 
+/// Checks the payload as each type of a schema.
+void showNamedPayload(const base::Bytes& bytes) {
+    static const payload::SchemaRef kSchema =
+        test::loadSensorSchema({"Reading", "meta=Envelope", "state=State", "ack:7=Reading",
+                                "Envelope.body=Envelope", "Envelope[kind=1].body=Reading"});
+    using enum payload::PayloadRole;
+    for (const payload::PayloadRole role : {Message, Meta, State, Ack}) {
+        const payload::PayloadSchema schema{kSchema, role};
+        const payload::PayloadSource source = payload::toReadableSource(bytes, schema);
+        require(payload::encodePayload(source, schema)->bytes == bytes);
+        require(!payload::previewPayloadTree(bytes, 80, schema).english().contains('\n'));
+        for (const payload::TypeSuggestion& suggestion : payload::suggestTypes(bytes, schema)) {
+            require(suggestion.explainedBytes <= suggestion.content.size());
+        }
+        const payload::DecodedPayload typed =
+            payload::decodePayload(bytes, payload::PayloadForm::Typed, schema);
+        if (typed.type != nullptr) {
+            require(payload::encodeProtobuf(typed.value, typed.type).bytes ==
+                    base::toBytes(base::BytesView(bytes).subspan(typed.typeByte ? 1 : 0)));
+        }
+        if (const auto field = payload::locateField(source.text, source.text.size() / 2)) {
+            require(payload::FieldPath::parse(field->keyedPath.toString()) == field->keyedPath);
+            touch(payload::formatFieldValues(payload::readField(typed, field->keyedPath), 80));
+        }
+        const base::BytesView half = base::BytesView(bytes).first(bytes.size() / 2);
+        payload::listDifferences(bytes, half, /*maxBytes=*/1000, schema);
+    }
+}
+
 void typePayload(std::string_view input) {
     using Syntax = PayloadSource::Syntax;
     const std::string_view text = input.substr(0, input.find('\0'));
@@ -114,6 +148,7 @@ SWIMSCOPE_FUZZ_TARGET(payload) {
     fuzz::showPayload(bytes);
     fuzz::copyAndSendPayload(bytes);
     fuzz::editPayload(bytes);
+    fuzz::showNamedPayload(bytes);
     fuzz::typePayload(base::asText(bytes));
     return 0;
 }

@@ -307,7 +307,8 @@ bool isPrintableUtf8(BytesView bytes) {
         if (length == 0 || isControl(bytes.first(length))) {
             return false;
         }
-        bytes = bytes.subspan(length);
+        const auto isNotPrintableAscii = [](std::uint8_t byte) { return byte < ' ' || byte > '~'; };
+        bytes = {std::ranges::find_if(bytes.subspan(length), isNotPrintableAscii), bytes.end()};
     }
     return true;
 }

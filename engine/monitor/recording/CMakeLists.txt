@@ -1,9 +1,8 @@
 find_package(SQLite3 3.40.1 REQUIRED)
-pkg_check_modules(SWIMSCOPE_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 
 # The generated code is a separate library, which exempts it from the project's warning flags.
 add_library(swimscope_recording_protobuf STATIC proto/recording.proto)
-target_link_libraries(swimscope_recording_protobuf PUBLIC protobuf::libprotobuf-lite)
+target_link_libraries(swimscope_recording_protobuf PUBLIC protobuf::libprotobuf)
 target_include_directories(swimscope_recording_protobuf SYSTEM PUBLIC
   ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/proto)
 protobuf_generate(TARGET swimscope_recording_protobuf LANGUAGE cpp

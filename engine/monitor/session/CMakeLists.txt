@@ -1,6 +1,6 @@
 # The generated code is a separate library, which exempts it from the project's warning flags.
 add_library(swimscope_session_protobuf STATIC remote/proto/remote.proto)
-target_link_libraries(swimscope_session_protobuf PUBLIC protobuf::libprotobuf-lite)
+target_link_libraries(swimscope_session_protobuf PUBLIC protobuf::libprotobuf)
 target_include_directories(swimscope_session_protobuf SYSTEM PUBLIC
   ${CMAKE_CURRENT_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/remote/proto)
 protobuf_generate(TARGET swimscope_session_protobuf LANGUAGE cpp

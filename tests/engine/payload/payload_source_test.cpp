@@ -48,10 +48,12 @@ TEST(PayloadSource, LocatesInvalidInput) {
     const auto error = [](SourceSyntax syntax, const std::string& text) {
         return encodePayload({syntax, text}).error().text.english();
     };
-    EXPECT_EQ(error(SourceSyntax::Json, "{\n\"节点\": x}"), "Invalid JSON at line 2, column 7");
+    EXPECT_EQ(error(SourceSyntax::Json, "{\n\"节点\": x}"),
+              "Invalid JSON at line 2, column 7: expected a comma, or text in double quotes");
     EXPECT_EQ(error(SourceSyntax::Json, "[1"),
               "Invalid JSON at line 1, column 3: unexpected end of input");
-    EXPECT_EQ(error(SourceSyntax::Msgpack, "\"\xff\""), "Invalid JSON at line 1, column 2");
+    EXPECT_EQ(error(SourceSyntax::Msgpack, "\"\xff\""),
+              R"(Invalid JSON at line 1, column 2: unexpected "\xff")");
     EXPECT_EQ(error(SourceSyntax::Msgpack, "[18446744073709551616]"),
               "Invalid value: expected an integer of at most 64 bits (line 1, column 2)");
     EXPECT_EQ(error(SourceSyntax::Msgpack, std::string(100'000, '[')),

@@ -80,8 +80,10 @@ TEST(Payload, BinaryPreviewShowsEmbeddedText) {
 TEST(Payload, ShortPreviewDoesNotDecodeALargePayload) {
     base::Bytes array = parseHex("dc1000");
     array.resize(array.size() + 0x1000);
-    EXPECT_TRUE(previewPayload(array, 200).english().starts_with("dc 10 00 00"));
-    EXPECT_TRUE(previewPayload(array, 1000).english().starts_with("[0,0"));
+    EXPECT_TRUE(previewPayload(array, 200).english().starts_with("[0,0"));
+    array = parseHex("dcffff");
+    array.resize(array.size() + 0xffff);
+    EXPECT_TRUE(previewPayload(array, 200).english().starts_with("dc ff ff 00"));
 }
 
 TEST(Payload, NeverShowsKeys) {

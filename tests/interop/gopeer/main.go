@@ -300,6 +300,7 @@ func main() {
 	retransmits := flag.Int("retransmits", 20, "number of copies of each broadcast")
 	compresses := flag.Bool("compress", true, "compress the packets of the main node")
 	isStore := flag.Bool("store", false, "run a key-value store; enables set, progress, loss, partition and heal")
+	isMirror := flag.Bool("mirror", false, "return the last user message as the application state")
 	isBurst := flag.Bool("burst", false, "print only the index and size of each message")
 	isTraced := flag.Bool("trace", false, "print only the name of each callback")
 	format := flag.String("format", "", "print a random record in this format, or check the argument against it")
@@ -332,6 +333,9 @@ func main() {
 	}
 	if *isBurst {
 		config.Delegate = burstReceiver{p}
+	}
+	if *isMirror {
+		config.Delegate = &mirror{peer: p}
 	}
 	if *isStore {
 		p.store, p.link = &store{peer: p, entries: map[string]entry{}}, newLink(*bind, *port)

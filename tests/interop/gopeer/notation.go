@@ -298,8 +298,12 @@ func (c *notationChecker) checkView(record nestedRecord, view string) error {
 	return nil
 }
 
+// checkRandomSchema compares the host with Go's protobuf, which only the old generation has.
+var checkRandomSchema func(host payloadHost, seed int64) bool
+
 // checkNotation lets the program at `hostPath` show `count` nested records and encode the text
-// again. It fails if a receiver would get other bytes or values than the text promises.
+// again, and then the messages of as many random schemas. It fails if a receiver would get other
+// bytes or values than the text promises.
 func checkNotation(hostPath string, firstSeed, count int64) {
 	command := exec.Command(hostPath)
 	command.Stderr = os.Stderr
@@ -322,10 +326,18 @@ func checkNotation(hostPath string, firstSeed, count int64) {
 			}
 		}
 	}
+	schemas := 0
+	for seed := firstSeed; seed < firstSeed+count && failures < maxFailures; seed++ {
+		if checkRandomSchema(checker.host, seed) {
+			schemas++
+		} else {
+			failures++
+		}
+	}
 	mustSucceed(input.Close())
 	mustSucceed(command.Wait())
 	mustSucceed(json.NewEncoder(os.Stdout).Encode(map[string]interface{}{
-		"edits": checker.edits, "equal": checker.equal, "refused": checker.refused}))
+		"edits": checker.edits, "equal": checker.equal, "refused": checker.refused, "schemas": schemas}))
 	if failures > 0 {
 		os.Exit(1)
 	}
