@@ -119,11 +119,10 @@ PreparedMessage checkUserEvent(const MessageRequest& request, const SendContext&
         prepared.status = base::Error{base::phrase("Cannot send: the user event has no name."),
                                       base::ErrorCode::InvalidArgument};
     } else if (prepared.size > prepared.limit) {
-        prepared.status = base::Error{
-            base::phrase(
-                "Cannot send: the user event is too large ({0} bytes, Serf's limit is {1}).",
-                prepared.size, prepared.limit),
-            base::ErrorCode::TooLarge};
+        prepared.status = base::Error{base::phrase("Cannot send: the user event is too large for "
+                                                   "Serf's gossip ({0} bytes, maximum {1}).",
+                                                   prepared.size, prepared.limit),
+                                      base::ErrorCode::TooLarge};
     }
     return prepared;
 }

@@ -60,8 +60,13 @@ inline constexpr std::size_t kMaxOpenQueries = 64;
 inline constexpr std::size_t kMaxUnexpectedResponders = 256;
 inline constexpr std::chrono::seconds kMaxQueryTimeout{300};
 
+/// Maximum size of a sent user event. An agent's configured limit, 512 bytes by default, applies
+/// only to its own events, so the bound is what every agent can relay in one packet.
+inline constexpr std::size_t kUserEventLimit = kMaxSerfRebroadcastBytes;
+/// Maximum number of members that relay a response, and of those from which they are chosen.
+inline constexpr std::size_t kMaxResponseRelays = 8;
+inline constexpr std::size_t kMaxRelayCandidates = 64;
 /// Serf's own size limits in bytes (protocol.md 8.2).
-inline constexpr std::size_t kUserEventLimit = 512;
 inline constexpr std::size_t kQueryLimit = 1024;
 inline constexpr std::size_t kQueryResponseLimit = 1024;
 

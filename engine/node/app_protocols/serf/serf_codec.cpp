@@ -122,6 +122,16 @@ base::Bytes encode(const SerfQuery& message) {
     return out;
 }
 
+base::Bytes encode(const SerfRelay& message) {
+    base::Bytes out = startMessage(SerfType::Relay);
+    msgpack::Writer writer(out);
+    writer.writeFields(
+        msgpack::Field{"DestAddr", [&] { packFields(writer, destinationFields(message)); }},
+        msgpack::Field{"DestName", message.destName});
+    out.insert(out.end(), message.inner.begin(), message.inner.end());
+    return out;
+}
+
 base::Bytes encode(const SerfQueryResponse& message) {
     return encodeMessage(SerfType::QueryResponse, queryResponseFields(message));
 }

@@ -15,8 +15,9 @@ base::Bytes encode(const SerfLeave& message);
 base::Bytes encode(const SerfUserEvent& message);
 base::Bytes encode(const SerfQuery& message);
 base::Bytes encode(const SerfQueryResponse& message);
+base::Bytes encode(const SerfRelay& message);
 
-/// Returns the encoded size that Serf checks against kUserEventLimit, assuming the largest possible
+/// Returns the encoded size that is checked against kUserEventLimit, assuming the largest possible
 /// Lamport time.
 std::size_t userEventSize(std::string_view name, std::size_t payloadBytes);
 

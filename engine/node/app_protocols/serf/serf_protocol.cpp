@@ -46,7 +46,7 @@ SerfProtocol::SerfProtocol(AppOptions options)
       m_retransmitMult(options.retransmitMult),
       m_random(options.seed),
       m_intents(options.nodeName, m_broadcasts, m_deferred),
-      m_queries(options.nodeName, m_broadcasts, m_deferred),
+      m_queries(options.nodeName, m_intents.members(), m_random, m_broadcasts, m_deferred),
       m_coordinates(options.seed) {
     // If the initial tags cannot be encoded, they are silently dropped. Callers can detect this by
     // checking tags().
@@ -166,7 +166,7 @@ base::Result<swim::Broadcast> SerfProtocol::wrapEvent(std::string_view name,
     base::Bytes bytes = encode(event);
     if (bytes.size() > kUserEventLimit) {
         return base::Error{base::phrase(
-            "Cannot send: the user event is too large ({0} bytes, Serf's limit is {1}).",
+            "Cannot send: the user event is too large for Serf's gossip ({0} bytes, maximum {1}).",
             bytes.size(), kUserEventLimit)};
     }
     // Record the event so that copies gossiped back to the local node are ignored.

@@ -1,5 +1,8 @@
 #include "engine/node/app_protocols/serf/serf_query.h"
 
+#include <algorithm>
+#include <span>
+
 #include "engine/common/msgpack/field.h"
 #include "engine/common/msgpack/unpacker.h"
 #include "engine/node/app_protocols/limits.h"
@@ -143,7 +146,22 @@ void SerfQueries::respondToKeyQuery(const SerfQuery& query) {
 
 void SerfQueries::respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload) {
     const SerfQueryResponse response{query.ltime, query.id, m_nodeName, flags, std::move(payload)};
-    sendToPeerAddress(query.addr, query.port, encode(response), m_output);
+    const SerfRelay relay{query.addr, query.port, {}, query.sourceNode, encode(response)};
+    sendToPeerAddress(query.addr, query.port, relay.inner, m_output);
+    if (query.relayFactor == 0) {
+        return;
+    }
+    const base::Bytes bytes = encode(relay);
+    std::vector<std::string> peers = m_members.livePeers(kMaxRelayCandidates);
+    // Serf applies both conditions too.
+    if (bytes.size() > kQueryResponseLimit || peers.size() < query.relayFactor) {
+        return;
+    }
+    m_random.shuffle(std::span(peers));
+    peers.resize(std::min<std::size_t>(query.relayFactor, kMaxResponseRelays));
+    for (std::string& peer : peers) {
+        m_output.commands.emplace_back(swim::SendBestEffort{std::move(peer), bytes});
+    }
 }
 
 bool SerfQueries::handleRelay(base::BytesView bytes) {

@@ -3,10 +3,12 @@
 #include <string>
 #include <string_view>
 
+#include "engine/common/base/random.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/serf/lamport.h"
 #include "engine/node/app_protocols/serf/rebroadcast_queue.h"
 #include "engine/node/app_protocols/serf/seen_ring.h"
+#include "engine/node/app_protocols/serf/serf_members.h"
 #include "engine/node/app_protocols/serf/serf_message.h"
 
 namespace swimscope::app_protocols {
@@ -20,9 +22,15 @@ bool matchesFilters(const SerfQuery& query, std::string_view node, const Tags& t
 /// responses of other members.
 class SerfQueries {
 public:
-    /// Messages to send are added to `broadcasts` and `output`, which must outlive this object.
-    SerfQueries(std::string nodeName, RebroadcastQueue& broadcasts, AppOutput& output)
-        : m_nodeName(std::move(nodeName)), m_broadcasts(broadcasts), m_output(output) {}
+    /// Messages to send are added to `broadcasts` and `output`. All references must outlive this
+    /// object.
+    SerfQueries(std::string nodeName, const SerfMembers& members, base::Random& random,
+                RebroadcastQueue& broadcasts, AppOutput& output)
+        : m_nodeName(std::move(nodeName)),
+          m_members(members),
+          m_random(random),
+          m_broadcasts(broadcasts),
+          m_output(output) {}
 
     void setKeyring(const wire::Keyring& ring) { m_ring = &ring; }
     /// Handle a message including its type byte. Return false if it is malformed.
@@ -39,6 +47,8 @@ private:
     void respond(const SerfQuery& query, std::uint32_t flags, base::Bytes payload);
 
     std::string m_nodeName;
+    const SerfMembers& m_members;
+    base::Random& m_random;
     RebroadcastQueue& m_broadcasts;
     AppOutput& m_output;
     const wire::Keyring* m_ring = nullptr;

@@ -449,11 +449,11 @@ private Q_SLOTS:
     void userEventSizeIncludesName() {
         useSerfLimits();
         eventName().setText("deploy");
-        editor().setPlainText(QString(512, 'x'));
-        QVERIFY2(text("sizeMeter").contains(" of 512 B"), qPrintable(text("sizeMeter")));
+        editor().setPlainText(QString(1024, 'x'));
+        QVERIFY2(text("sizeMeter").contains(" of 1,024 B"), qPrintable(text("sizeMeter")));
         QVERIFY2(m_composer->validationError().contains("Serf"),
                  qPrintable(m_composer->validationError()));
-        editor().setPlainText(QString(400, 'x'));
+        editor().setPlainText(QString(912, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
         eventName().setText(QString(100, 'n'));
         QVERIFY2(m_composer->validationError().contains("Serf"),

@@ -3,6 +3,7 @@
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "engine/node/app_protocols/serf/serf_key_codec.h"
 #include "engine/node/app_protocols/serf/serf_query_tracker.h"
+#include "tests/engine/node/app_protocols/serf/serf_agent.h"
 #include "tests/engine/node/app_protocols/vectors.h"
 #include "tests/support/serf_messages.h"
 
@@ -48,6 +49,24 @@ TEST(SerfQuery, SupportsLiteralTagFilters) {
 TEST(SerfQuery, RegexTagFiltersNeverMatch) {
     EXPECT_FALSE(tagSelects("w.b", "web"));
     EXPECT_FALSE(tagSelects("(a+)+$", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"));
+}
+
+TEST(SerfQuery, AnAckIsAlsoSentThroughTheRequestedRelays) {
+    TestAgent agent;
+    agent.handle(swim::NodeJoined{TestAgent::member("y")});
+    SerfQuery query;
+    query.addr = {10, 0, 0, 1};
+    query.port = 7946;
+    query.flags = kSerfFlagAck;
+    query.relayFactor = 1;
+    const AppOutput out = agent.receive(encode(query));
+    ASSERT_EQ(out.commands.size(), 2U);
+    const base::Bytes& relayed = std::get<swim::SendBestEffort>(out.commands[1]).bytes;
+    const auto direct = std::get<swim::SendToAddress>(out.commands[0]);
+    const auto forwarded =
+        std::get<swim::SendToAddress>(TestAgent().receive(relayed).commands.at(0));
+    EXPECT_EQ(forwarded.to, kQuerySource);
+    EXPECT_EQ(forwarded.bytes, direct.bytes);
 }
 
 TEST(SerfQuery, InvalidFiltersNeverMatch) {
