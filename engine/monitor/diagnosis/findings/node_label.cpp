@@ -9,6 +9,7 @@
 
 #include "engine/monitor/diagnosis/state/cluster_snapshot.h"
 #include "engine/monitor/diagnosis/status/cluster_status.h"
+#include "engine/payload/notation.h"
 
 namespace swimscope::diagnosis {
 
@@ -77,6 +78,9 @@ bool isFaultOfNameOrAddress(CauseCode cause) {
 bool isGeneratedName(std::string_view name) {
     constexpr std::size_t kUlidLength = 26;
     constexpr std::ptrdiff_t kUuidDigits = 32;
+    if (payload::findInvalidUtf8(name) != name.npos) {
+        return true;
+    }
     if (name.size() == kUlidLength) {
         // The leading digit belongs to the timestamp, and is 0 until the year 3084.
         return name.front() == '0' &&

@@ -24,7 +24,7 @@ struct Check {
     };
     enum class State : std::uint8_t {
         Checked,
-        Partial,     ///< Covers only some of the nodes or links.
+        Partial,     ///< Covers only some of the nodes or links, or the states differ.
         Pending,     ///< The result is expected within seconds.
         Failed,      ///< The check runs, but fails to give a result.
         NotChecked,  ///< The check is turned off or impossible.

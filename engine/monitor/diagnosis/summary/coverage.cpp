@@ -369,7 +369,7 @@ private:
                     "on all nodes",
                     formatDuration(m_status.at - *states.differsSince())));
         } else {
-            add(Kind::UserState, state,
+            add(Kind::UserState, State::Partial,
                 phrase("Application state: {0} versions on {1} nodes; an update may still be "
                        "spreading",
                        digests.size(), nodes));
