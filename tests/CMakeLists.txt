@@ -96,7 +96,7 @@ foreach(folder ${SWIMSCOPE_LAYER_FOLDERS})
   endif()
 endforeach()
 
-foreach(layer poller diagnosis products events capture recording session service cli)
+foreach(layer poller diagnosis products events filter capture recording session service cli)
   target_link_libraries(${layer}_test PRIVATE known_products)
 endforeach()
 target_link_libraries(payload_test PRIVATE swimscope_app_protocols)

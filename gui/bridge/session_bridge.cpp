@@ -125,6 +125,8 @@ SessionBridge::SessionBridge(QObject* parent)
     });
     connect(&m_captureBridge, &CaptureBridge::stepRead, this, &SessionBridge::applyCaptureStep);
     connectHistory();
+    connect(&m_decoding, &DecodingModel::schemaChanged, this, &SessionBridge::applyDecoding);
+    connect(&m_decoding, &DecodingModel::columnsChanged, this, &SessionBridge::applyDecoding);
 }
 
 void SessionBridge::connectHistory() {
@@ -309,7 +311,19 @@ void SessionBridge::applyCaptureStep(capture::CaptureStep& step) {
     Q_EMIT updated();
 }
 
+void SessionBridge::applyDecoding() {
+    const payload::SchemaRef& schema = m_decoding.schema();
+    m_models.console.setDecoding(schema, m_decoding.columns(payload::PayloadRole::Message));
+    m_models.nodes.setDecoding(schema, m_decoding.columns(payload::PayloadRole::State));
+    m_packets.setSchema(schema);
+}
+
 void SessionBridge::resetModels(const ConnectionSettings& settings) {
+    DecodingChoices choices = DecodingChoices::fromSettings(settings);
+    if (settings.file()) {
+        choices.fillFrom(m_decoding.choices());
+    }
+    m_decoding.setChoices(choices);
     m_pendingMessage.reset();
     m_captureBridge.close();
     m_models.reset(settings.capabilities(), m_keepsMessages && !settings.file());
@@ -543,6 +557,7 @@ void SessionBridge::applyFeed(const std::vector<events::FeedRecord>& records) {
 }
 
 void SessionBridge::emitSignals(const events::FeedRecord& record) {
+    Q_EMIT recordReceived(record);
     if (const auto* result = record.as<events::CommandResult>()) {
         if (result->final) {
             Q_EMIT commandFinished(*result);

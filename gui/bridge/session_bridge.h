@@ -24,6 +24,7 @@
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/history/history_model.h"
 #include "gui/models/logs/packet_log_model.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/models/status/session_status.h"
 
 namespace swimscope::gui {
@@ -52,6 +53,7 @@ public:
 
     NodeTableModel& nodes() { return m_models.nodes; }
     ConsoleModel& console() { return m_models.console; }
+    DecodingModel& decoding() { return m_decoding; }
     PacketLogModel& packets() { return m_packets; }
     /// Returns the frames of the session's captures, also after its end, or null.
     const capture::FrameLog* frames() const;
@@ -138,6 +140,8 @@ Q_SIGNALS:
     /// Emitted instead of submitting a command that acts on the cluster, if
     /// SessionStatus::commandBlockReason() applies.
     void commandRefused(const QString& reason);
+    /// Emitted for each record of the live session, in order.
+    void recordReceived(const events::FeedRecord& record);
     /// Emitted for the final result of each command.
     void commandFinished(const events::CommandResult& result);
     /// Emitted if the session has refused the last direct message until session::ApproveCommand.
@@ -161,6 +165,7 @@ private:
     };
 
     void connectHistory();
+    void applyDecoding();
     QString startSession(ConnectionSettings settings);
     void openFile(const ConnectionSettings& settings);
     void applyCaptureStep(capture::CaptureStep& step);
@@ -186,6 +191,7 @@ private:
 
     SessionModels m_models;
     PacketLogModel m_packets;
+    DecodingModel m_decoding;
     /// Null if the session cannot capture. It outlives the session, because the packets of a
     /// background capture can be requested later.
     std::shared_ptr<capture::PacketQueue> m_packetQueue;

@@ -1,4 +1,4 @@
-swimscope_add_gui_layer(gui_models LINKS swimscope_session)
+swimscope_add_gui_layer(gui_models LINKS swimscope_session swimscope_filter)
 
 find_package(Qt6Keychain QUIET)
 if(Qt6Keychain_FOUND)

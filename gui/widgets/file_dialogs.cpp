@@ -72,6 +72,13 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
     return path;
 }
 
+QString chooseFolder(QWidget& parent, const QString& title) {
+    QFileDialog dialog(&parent, title);
+    dialog.setFileMode(QFileDialog::Directory);
+    dialog.setOption(QFileDialog::ShowDirsOnly);
+    return runFileDialog(dialog, {});
+}
+
 QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters) {
     QFileDialog dialog(&parent, title);
     dialog.setFileMode(QFileDialog::ExistingFile);

@@ -15,6 +15,7 @@ QString chooseFileToSave(QWidget& parent, const QString& title, const QString& n
 /// Like chooseFileToSave(), but asks for an existing file to read.
 QString chooseFileToOpen(QWidget& parent, const QString& title, const QStringList& filters);
 
+QString chooseFolder(QWidget& parent, const QString& title);
 /// Builds a file name from `components` and today's date; for example, "prod-eu" and "events" give
 /// "prod-eu-events-2026-01-02". Characters that are special to file systems are replaced.
 QString datedFileName(const QStringList& components);

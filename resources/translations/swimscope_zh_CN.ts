@@ -292,10 +292,6 @@
             <translation>无法发送：用户事件没有名称。</translation>
         </message>
         <message>
-            <source>Cannot send: the user event is too large ({0} bytes, Serf&apos;s limit is {1}).</source>
-            <translation>无法发送：用户事件为 {0} 字节，超过 Serf 的上限 {1} 字节。</translation>
-        </message>
-        <message>
             <source>the user state is not a Serf state</source>
             <translation>用户状态不是 Serf 状态</translation>
         </message>
@@ -7572,10 +7568,6 @@
             <translation>JSON 无效（{0}）：输入意外结束</translation>
         </message>
         <message>
-            <source>Invalid JSON at {0}</source>
-            <translation>JSON 无效（{0}）</translation>
-        </message>
-        <message>
             <source>Invalid type byte: expected a number from 0 to 255</source>
             <translation>类型字节无效：应为 0 到 255 的数字</translation>
         </message>
@@ -8868,10 +8860,6 @@
         <message>
             <source>Invalid protobuf message: expected an object</source>
             <translation>protobuf 消息无效：应为对象</translation>
-        </message>
-        <message>
-            <source>Invalid key &quot;{0}&quot;: expected a field number</source>
-            <translation>键“{0}”无效：应为字段编号</translation>
         </message>
         <message>
             <source>Invalid value: expected {0}</source>
@@ -10647,6 +10635,198 @@
             <source>Invalid text: expected UTF-16 after its byte order mark</source>
             <translation>文本无效：字节顺序标记之后应为 UTF-16</translation>
         </message>
+        <message>
+            <source>Does not fit {0}</source>
+            <translation>与 {0} 不符</translation>
+        </message>
+        <message>
+            <source>Invalid value for &quot;{0}&quot;: expected one of {1}</source>
+            <translation>“{0}”的值无效：应为以下之一：{1}</translation>
+        </message>
+        <message>
+            <source>Invalid value for &quot;{0}&quot;: expected a duration (example: {1})</source>
+            <translation>“{0}”的值无效：应为时长（例如 {1}）</translation>
+        </message>
+        <message>
+            <source>Invalid value for &quot;{0}&quot;: expected a number (example: {1})</source>
+            <translation>“{0}”的值无效：应为数字（例如 {1}）</translation>
+        </message>
+        <message>
+            <source>Unmatched closing parenthesis</source>
+            <translation>右括号不匹配</translation>
+        </message>
+        <message>
+            <source>The filter expression is nested too deeply</source>
+            <translation>过滤表达式嵌套过深</translation>
+        </message>
+        <message>
+            <source>Expected a condition before or after the operator</source>
+            <translation>运算符前或后缺少条件</translation>
+        </message>
+        <message>
+            <source>Missing closing parenthesis</source>
+            <translation>缺少右括号</translation>
+        </message>
+        <message>
+            <source>Unknown field &quot;{0}&quot;. Valid fields: {1}</source>
+            <translation>未知字段“{0}”。可用字段：{1}</translation>
+        </message>
+        <message>
+            <source>Unknown field &quot;{0}&quot;. For a field of the payload, write field.{0}. Valid fields: {1}</source>
+            <translation>未知字段“{0}”。载荷中的字段请写作 field.{0}。可用字段：{1}</translation>
+        </message>
+        <message>
+            <source>Field &quot;{0}&quot; does not support the &quot;{1}&quot; operator</source>
+            <translation>字段“{0}”不支持运算符“{1}”</translation>
+        </message>
+        <message>
+            <source>Invalid operator &quot;==&quot;: expected &quot;=&quot;, or &quot;:&quot; for a value that starts with &quot;=&quot;</source>
+            <translation>运算符“==”无效：应为“=”；值以“=”开头时请用“:”</translation>
+        </message>
+        <message>
+            <source>Expected a value after &quot;{0}&quot;</source>
+            <translation>“{0}”后面缺少值</translation>
+        </message>
+        <message>
+            <source>Invalid operator &quot;!=&quot;. To negate a condition, start it with &quot;!&quot;</source>
+            <translation>运算符“!=”无效。要对条件取反，请在条件前加“!”</translation>
+        </message>
+        <message>
+            <source>Invalid path: expected one such as field.reading.temp, field.3.1 or field.&quot;a b&quot;</source>
+            <translation>路径无效：应形如 field.reading.temp、field.3.1 或 field.&quot;a b&quot;</translation>
+        </message>
+        <message>
+            <source>Missing closing quotation mark</source>
+            <translation>缺少右引号</translation>
+        </message>
+        <message>
+            <source>Invalid schema in {0}, line {1}: {2}</source>
+            <translation>{0} 第 {1} 行的定义无效：{2}</translation>
+        </message>
+        <message>
+            <source>more than {0} nested levels</source>
+            <translation>嵌套超过 {0} 层</translation>
+        </message>
+        <message>
+            <source>the installed libprotobuf cannot parse this edition</source>
+            <translation>已安装的 libprotobuf 无法解析此 edition</translation>
+        </message>
+        <message>
+            <source>expected a descriptor set, or a name that ends in .proto</source>
+            <translation>应为描述符集，或文件名以 .proto 结尾</translation>
+        </message>
+        <message>
+            <source>type {0} + {1}</source>
+            <translation>类型 {0} + {1}</translation>
+        </message>
+        <message>
+            <source>{0}, does not fit {1}</source>
+            <translation>{0}，与 {1} 不符</translation>
+        </message>
+        <message>
+            <source>{0} · {1} ({2})</source>
+            <translation>{0} · {1}（{2}）</translation>
+        </message>
+        <message>
+            <source>Invalid type byte at {0}: expected a number from 0 to 255</source>
+            <translation>类型字节无效（{0}）：应为 0 到 255 的数字</translation>
+        </message>
+        <message>
+            <source>Invalid JSON at {0}: expected a comma, or text in double quotes</source>
+            <translation>JSON 无效（{0}）：应为逗号，或用双引号括起的文本</translation>
+        </message>
+        <message>
+            <source>Invalid JSON at {0}: unexpected &quot;{1}&quot;</source>
+            <translation>JSON 无效（{0}）：不应出现“{1}”</translation>
+        </message>
+        <message>
+            <source>Invalid call: expected now(), or now(&quot;s&quot;) with one of the units s, ms, us and ns</source>
+            <translation>调用无效：应为 now()，或带单位的 now(&quot;s&quot;)，单位可为 s、ms、us 或 ns</translation>
+        </message>
+        <message>
+            <source>Invalid call: only a message can have now()</source>
+            <translation>调用无效：只有消息可以使用 now()</translation>
+        </message>
+        <message>
+            <source>Unknown field &quot;{0}&quot;: {1} has no fields</source>
+            <translation>未知字段“{0}”：{1} 没有字段</translation>
+        </message>
+        <message>
+            <source>Unknown field &quot;{0}&quot;: {1} has {2}</source>
+            <translation>未知字段“{0}”：{1} 的字段有 {2}</translation>
+        </message>
+        <message>
+            <source>one of {0}</source>
+            <translation>以下之一：{0}</translation>
+        </message>
+        <message>
+            <source>a duration such as &quot;1.5s&quot;</source>
+            <translation>形如 &quot;1.5s&quot; 的时长</translation>
+        </message>
+        <message>
+            <source>an object with the fields of {0}</source>
+            <translation>含有 {0} 字段的对象</translation>
+        </message>
+        <message>
+            <source>The fields &quot;{0}&quot; and &quot;{1}&quot; are in one oneof. Remove one of them</source>
+            <translation>字段“{0}”和“{1}”属于同一个 oneof。请删除其中一个</translation>
+        </message>
+        <message>
+            <source>The role &quot;{0}&quot; already has the type {1}</source>
+            <translation>角色“{0}”已指定为类型 {1}</translation>
+        </message>
+        <message>
+            <source>Invalid role &quot;{0}&quot;: expected message, meta, state, ack, a type byte from 0 to 255, or a bytes field such as Envelope.body</source>
+            <translation>角色“{0}”无效：应为 message、meta、state、ack、0 到 255 的类型字节，或形如 Envelope.body 的 bytes 字段</translation>
+        </message>
+        <message>
+            <source>Invalid role &quot;{0}&quot;: {1} has no bytes field of this name</source>
+            <translation>角色“{0}”无效：{1} 没有这个名称的 bytes 字段</translation>
+        </message>
+        <message>
+            <source>The message type &quot;{0}&quot; is ambiguous. It matches {1}</source>
+            <translation>消息类型“{0}”不唯一，可匹配 {1}</translation>
+        </message>
+        <message>
+            <source>Unknown message type &quot;{0}&quot;: no loaded .proto file defines a message</source>
+            <translation>未知消息类型“{0}”：已加载的 .proto 文件没有定义任何消息</translation>
+        </message>
+        <message>
+            <source>Unknown message type &quot;{0}&quot;. The schema has {1}</source>
+            <translation>未知消息类型“{0}”。已定义的类型有 {1}</translation>
+        </message>
+        <message>
+            <source>the folder has more than {0} entries or {1} .proto files</source>
+            <translation>文件夹中的条目超过 {0} 个，或 .proto 文件超过 {1} 个</translation>
+        </message>
+        <message>
+            <source>the folder has no .proto file</source>
+            <translation>文件夹中没有 .proto 文件</translation>
+        </message>
+        <message>
+            <source>Cannot send: the user event is too large for Serf&apos;s gossip ({0} bytes, maximum {1}).</source>
+            <translation>无法发送：用户事件过大，超出 Serf gossip 的容量（{0} 字节，上限 {1}）。</translation>
+        </message>
+        <message>
+            <source>Remove the spaces around &quot;{0}&quot;, or quote the text</source>
+            <translation>请删除“{0}”两侧的空格，或给文本加引号</translation>
+        </message>
+        <message>
+            <source>Invalid key &quot;{0}&quot;: expected a field number. A field name needs a type from a .proto file that is assigned to the payload or to its type byte</source>
+            <translation>键“{0}”无效：应为字段编号。使用字段名前，需要为载荷或其类型字节指定 .proto 文件中的类型</translation>
+        </message>
+        <message>
+            <source>a number, such as now(&quot;ms&quot;)</source>
+            <translation>数字，例如 now(&quot;ms&quot;)</translation>
+        </message>
+        <message>
+            <source>a number or an object, because no loaded file defines its type</source>
+            <translation>数字或对象，因为已加载的文件都没有定义它的类型</translation>
+        </message>
+        <message>
+            <source>Invalid role &quot;{0}&quot;: expected an enum or integer field of {1} and its value, as in [kind=PUT]</source>
+            <translation>角色“{0}”无效：应为 {1} 的枚举或整数字段及其值，例如 [kind=PUT]</translation>
+        </message>
     </context>
     <context>
         <name>CommandLine</name>
@@ -10798,52 +10978,8 @@
     <context>
         <name>FilterText</name>
         <message>
-            <source>Expected a value after “%1%2”</source>
-            <translation>“%1%2”后缺少值</translation>
-        </message>
-        <message>
-            <source>Missing closing quotation mark</source>
-            <translation>缺少右引号</translation>
-        </message>
-        <message>
-            <source>Unmatched closing parenthesis</source>
-            <translation>右括号不匹配</translation>
-        </message>
-        <message>
-            <source>The filter expression is nested too deeply</source>
-            <translation>过滤表达式嵌套过深</translation>
-        </message>
-        <message>
-            <source>Expected a condition before or after the operator</source>
-            <translation>运算符前或后缺少条件</translation>
-        </message>
-        <message>
-            <source>Missing closing parenthesis</source>
-            <translation>缺少右括号</translation>
-        </message>
-        <message>
-            <source>Unknown field “%1”. Valid fields: %2</source>
-            <translation>未知字段“%1”。有效字段：%2</translation>
-        </message>
-        <message>
-            <source>Invalid value for “%1”: expected a duration (example: %2)</source>
-            <translation>“%1”的值无效：应为时长（示例：%2）</translation>
-        </message>
-        <message>
-            <source>Invalid value for “%1”: expected a number (example: %2)</source>
-            <translation>“%1”的值无效：应为数字（示例：%2）</translation>
-        </message>
-        <message>
-            <source>Field “%1” does not support the “%2” operator</source>
-            <translation>字段“%1”不支持“%2”运算符</translation>
-        </message>
-        <message>
             <source>No nodes match “%1”. Filter fields that start with this text: %2</source>
             <translation>没有节点匹配“%1”。以此文本开头的过滤字段：%2</translation>
-        </message>
-        <message>
-            <source>Invalid value for “%1”: expected one of %2</source>
-            <translation>“%1”的值无效：应为以下之一：%2</translation>
         </message>
     </context>
     <context>
@@ -11215,6 +11351,32 @@
         <message>
             <source>Go to end ↓</source>
             <translation>转到末尾 ↓</translation>
+        </message>
+        <message>
+            <source>Examples: field.reading.temp&gt;90  from:db-1  dir:out  &quot;free text&quot;
+Right-click a field of a payload to filter by it, add a column or plot it.</source>
+            <translation>示例：field.reading.temp&gt;90  from:db-1  dir:out  &quot;任意文本&quot;
+右键单击载荷中的字段，可按其过滤、添加列或绘图。</translation>
+        </message>
+        <message>
+            <source>Columns</source>
+            <translation>列</translation>
+        </message>
+        <message>
+            <source>Remove %1</source>
+            <translation>移除 %1</translation>
+        </message>
+        <message>
+            <source>Searching…</source>
+            <translation>正在搜索…</translation>
+        </message>
+        <message>
+            <source>Not searched (too large or not recorded): %1</source>
+            <translation>未搜索（过大或未记录）：%1</translation>
+        </message>
+        <message>
+            <source>A filter hides the sent message.</source>
+            <translation>已发送的消息被过滤条件隐藏。</translation>
         </message>
     </context>
     <context>
@@ -13591,6 +13753,14 @@ Samples: %4 (latest %5 ago)</source>
             <source>Name</source>
             <translation>名称</translation>
         </message>
+        <message>
+            <source>Decode the metadata as…</source>
+            <translation>将元数据解码为…</translation>
+        </message>
+        <message>
+            <source>Decode the ack payload as…</source>
+            <translation>将应答载荷解码为…</translation>
+        </message>
     </context>
     <context>
         <name>NodeStatusText</name>
@@ -14384,6 +14554,22 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Not recorded. Select “Store message payloads” in History settings.</source>
             <translation>未记录。请在历史记录设置中选中“保存消息载荷”。</translation>
+        </message>
+        <message>
+            <source>Check effect</source>
+            <translation>检查效果</translation>
+        </message>
+        <message>
+            <source>Poll the recipients, and compare their application state with the last poll before the send</source>
+            <translation>轮询接收方，并将其应用状态与发送前的最后一次轮询比较</translation>
+        </message>
+        <message>
+            <source>Filter by %1</source>
+            <translation>按 %1 过滤</translation>
+        </message>
+        <message>
+            <source>Plot</source>
+            <translation>绘图</translation>
         </message>
     </context>
     <context>
@@ -15435,12 +15621,24 @@ Samples: %4 (latest %5 ago)</source>
             <translation>这些状态的条目相同，但顺序或编码不同。</translation>
         </message>
         <message>
-            <source>Further differences: %1</source>
-            <translation>其他差异：%1</translation>
-        </message>
-        <message>
             <source>The states are compared by key</source>
             <translation>状态按键比较</translation>
+        </message>
+        <message>
+            <source>Decode as…</source>
+            <translation>解码为…</translation>
+        </message>
+        <message>
+            <source>Remove column</source>
+            <translation>移除列</translation>
+        </message>
+        <message>
+            <source>Add as column</source>
+            <translation>添加为列</translation>
+        </message>
+        <message>
+            <source>Remove another column first</source>
+            <translation>请先移除其他列</translation>
         </message>
     </context>
     <context>
@@ -18094,6 +18292,14 @@ links down</source>
             <source>Payload</source>
             <translation>载荷</translation>
         </message>
+        <message>
+            <source>New message</source>
+            <translation>新建消息</translation>
+        </message>
+        <message>
+            <source>New message with the fields of a protobuf type</source>
+            <translation>按 protobuf 类型的字段新建消息</translation>
+        </message>
     </context>
     <context>
         <name>ComposerNote</name>
@@ -18139,6 +18345,309 @@ links down</source>
         <message>
             <source>Allow sending…</source>
             <translation>允许发送…</translation>
+        </message>
+    </context>
+    <context>
+        <name>DecodeAsDialog</name>
+        <message>
+            <source>Field %1</source>
+            <translation>字段 %1</translation>
+        </message>
+        <message>
+            <source>Messages with the type byte %1</source>
+            <translation>类型字节为 %1 的消息</translation>
+        </message>
+        <message>
+            <source>All messages</source>
+            <translation>所有消息</translation>
+        </message>
+        <message>
+            <source>Metadata</source>
+            <translation>元数据</translation>
+        </message>
+        <message>
+            <source>Application state</source>
+            <translation>应用状态</translation>
+        </message>
+        <message>
+            <source>Ack payloads</source>
+            <translation>应答载荷</translation>
+        </message>
+        <message>
+            <source>%1 with the type byte %2</source>
+            <translation>类型字节为 %2 的%1</translation>
+        </message>
+        <message>
+            <source>Protobuf types</source>
+            <translation>Protobuf 类型</translation>
+        </message>
+        <message>
+            <source>Decode as</source>
+            <translation>解码为</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Apply</source>
+            <translation>应用</translation>
+        </message>
+        <message>
+            <source>Files and assigned types</source>
+            <translation>文件和已指定的类型</translation>
+        </message>
+        <message>
+            <source>Add file…</source>
+            <translation>添加文件…</translation>
+        </message>
+        <message>
+            <source>Add protobuf types</source>
+            <translation>添加 protobuf 类型</translation>
+        </message>
+        <message>
+            <source>Protobuf schemas (*.proto *.protoset *.desc *.pb *.binpb)</source>
+            <translation>Protobuf 定义 (*.proto *.protoset *.desc *.pb *.binpb)</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>所有文件 (*)</translation>
+        </message>
+        <message>
+            <source>Add folder…</source>
+            <translation>添加文件夹…</translation>
+        </message>
+        <message>
+            <source>Remove</source>
+            <translation>移除</translation>
+        </message>
+        <message>
+            <source>Select a file or a type first</source>
+            <translation>请先选择文件或类型</translation>
+        </message>
+        <message>
+            <source>Types that fit</source>
+            <translation>相符的类型</translation>
+        </message>
+        <message>
+            <source>Type</source>
+            <translation>类型</translation>
+        </message>
+        <message>
+            <source>Applies to</source>
+            <translation>适用于</translation>
+        </message>
+        <message>
+            <source>Explained</source>
+            <translation>已解释</translation>
+        </message>
+        <message>
+            <source>Preview</source>
+            <translation>预览</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Further errors: %1</source>
+            <translation>其他错误：%1</translation>
+        </message>
+        <message>
+            <source>Add the program&apos;s .proto files to see the types that fit this payload.</source>
+            <translation>添加程序的 .proto 文件，即可查看与此载荷相符的类型。</translation>
+        </message>
+        <message>
+            <source>Searching…</source>
+            <translation>正在搜索…</translation>
+        </message>
+        <message>
+            <source>%1 of %2 B</source>
+            <translation>%1 / %2 B</translation>
+        </message>
+        <message>
+            <source>No type of these files fits this payload.</source>
+            <translation>这些文件中没有与此载荷相符的类型。</translation>
+        </message>
+        <message>
+            <source>Types that fit this payload. Only the program&apos;s code shows which one is right.</source>
+            <translation>以下类型与此载荷相符。哪一个正确，要看程序的代码。</translation>
+        </message>
+        <message>
+            <source>Select a type first</source>
+            <translation>请先选择类型</translation>
+        </message>
+    </context>
+    <context>
+        <name>DecodingController</name>
+        <message>
+            <source>Protobuf &amp;types…</source>
+            <translation>Protobuf 类型(&amp;T)…</translation>
+        </message>
+        <message>
+            <source>Connect to a cluster or open a file first</source>
+            <translation>请先连接集群或打开文件</translation>
+        </message>
+    </context>
+    <context>
+        <name>EffectController</name>
+        <message>
+            <source>The message was sent at %1. Checked recipients: %2 of %3.</source>
+            <translation>消息发送于 %1。已检查 %3 个接收方中的 %2 个。</translation>
+        </message>
+        <message>
+            <source>it is not in the member list</source>
+            <translation>该节点不在成员表中</translation>
+        </message>
+        <message>
+            <source>the session does not accept commands</source>
+            <translation>会话不接受命令</translation>
+        </message>
+        <message>
+            <source>the response at its address is not known to come from it</source>
+            <translation>无法确认其地址上的响应来自该节点</translation>
+        </message>
+        <message>
+            <source>No recipient of this message can be polled.</source>
+            <translation>此消息没有可以轮询的接收方。</translation>
+        </message>
+        <message>
+            <source>the session has ended</source>
+            <translation>会话已结束</translation>
+        </message>
+    </context>
+    <context>
+        <name>EffectDialog</name>
+        <message>
+            <source>Effect on the application state</source>
+            <translation>对应用状态的影响</translation>
+        </message>
+        <message>
+            <source>Anything else between the two polls can have changed the state too.</source>
+            <translation>两次轮询之间的其他操作也可能改变了状态。</translation>
+        </message>
+        <message>
+            <source>Result</source>
+            <translation>结果</translation>
+        </message>
+        <message>
+            <source>Check again</source>
+            <translation>再次检查</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Polling…</source>
+            <translation>正在轮询…</translation>
+        </message>
+        <message>
+            <source>The polls are running</source>
+            <translation>轮询正在进行</translation>
+        </message>
+    </context>
+    <context>
+        <name>FieldPlotDialog</name>
+        <message>
+            <source>Plot of %1</source>
+            <translation>%1 的曲线</translation>
+        </message>
+        <message>
+            <source>Senders</source>
+            <translation>发送方</translation>
+        </message>
+        <message>
+            <source>Unknown sender</source>
+            <translation>未知发送方</translation>
+        </message>
+        <message>
+            <source>Messages in the Console with a number in this field: %1.</source>
+            <translation>控制台中此字段为数字的消息：%1 条。</translation>
+        </message>
+        <message>
+            <source>Too large or not recorded: %1.</source>
+            <translation>过大或未记录：%1 条。</translation>
+        </message>
+        <message>
+            <source>The sender of a broadcast is the node from which it was first seen.</source>
+            <translation>广播的发送方是最先观察到发出它的节点。</translation>
+        </message>
+    </context>
+    <context>
+        <name>NewMessageMenu</name>
+        <message>
+            <source>Message types</source>
+            <translation>消息类型</translation>
+        </message>
+        <message>
+            <source>%1 (type byte %2)</source>
+            <translation>%1（类型字节 %2）</translation>
+        </message>
+        <message>
+            <source>All types</source>
+            <translation>所有类型</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeEffect</name>
+        <message>
+            <source>%1: cannot poll the node: %2</source>
+            <translation>%1：无法轮询该节点：%2</translation>
+        </message>
+        <message>
+            <source>%1: the poll at %2 has no state that can be compared here.</source>
+            <translation>%1：%2 的轮询没有可在此比较的状态。</translation>
+        </message>
+        <message>
+            <source>%1: polled at %2. There is no earlier state to compare with.</source>
+            <translation>%1：轮询于 %2。没有可供比较的更早状态。</translation>
+        </message>
+        <message>
+            <source>%1: returned no application state at %2 and at %3.</source>
+            <translation>%1：在 %2 和 %3 均未返回应用状态。</translation>
+        </message>
+        <message>
+            <source>%1: unchanged between the polls at %2 and %3.</source>
+            <translation>%1：在 %2 和 %3 的两次轮询之间没有变化。</translation>
+        </message>
+        <message>
+            <source>%1: changed between the polls at %2 (-) and %3 (+).</source>
+            <translation>%1：在 %2（-）和 %3（+）的两次轮询之间发生了变化。</translation>
+        </message>
+        <message>
+            <source>(empty)</source>
+            <translation>（空）</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodeTableModel</name>
+        <message>
+            <source>No current poll of this node</source>
+            <translation>此节点没有当前的轮询结果</translation>
+        </message>
+        <message>
+            <source>(absent)</source>
+            <translation>（不存在）</translation>
+        </message>
+        <message>
+            <source>Polled at %1</source>
+            <translation>轮询于 %1</translation>
+        </message>
+        <message>
+            <source>Field “%1” of the application state</source>
+            <translation>应用状态的字段“%1”</translation>
+        </message>
+        <message>
+            <source>The state is too large, is not available, or lacks its protobuf type.</source>
+            <translation>状态过大、不可用，或缺少 protobuf 类型。</translation>
+        </message>
+    </context>
+    <context>
+        <name>PayloadText</name>
+        <message>
+            <source>Further differences: %1</source>
+            <translation>其他差异：%1</translation>
         </message>
     </context>
 </TS>

@@ -1,10 +1,15 @@
+#include <algorithm>
+#include <format>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 #include <benchmark/benchmark.h>
 
+#include "engine/monitor/filter/message_filter.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
+#include "tests/support/sensor_schema.h"
 
 /// Payload decoding benchmarks. The argument is the number of records in the payload.
 namespace {
@@ -92,6 +97,59 @@ void addBenchmarks(Syntax syntax, bool isNested) {
     addBenchmark("tree", decodeTree, syntax, isNested);
     addBenchmark("preview", formatPreview, syntax, isNested);
 }
+
+/// Returns a State of sensor_schema.h. With three readings, it has about 200 bytes.
+base::Bytes makeSensorState(const std::string& format, std::int64_t count, int seed) {
+    static const payload::SchemaRef kSchema = test::loadSensorSchema({"State"});
+    const bool isProtobuf = format == "protobuf";
+    std::string readings;
+    for (std::int64_t i = 0; i < count; ++i) {
+        readings += std::format(
+            R"({}{{"room":"payment-service-{}","temp":{},"id":{}{}}})", i == 0 ? "" : ",", i,
+            (seed + i) % 100, seed * 7919 + i,
+            isProtobuf ? R"(,"samples":[4,5],"counters":{"a":1},"host":"ip-10-12-200-31.eu")"
+                       : R"(,"unit":"C")");
+    }
+    return test::encodeNotation(std::format(R"({}({{"readings":[{}]}}))", format, readings),
+                                kSchema);
+}
+
+void decodeSensorState(benchmark::State& state, const std::vector<std::string>& types) {
+    const payload::PayloadSchema schema{test::loadSensorSchema(types)};
+    const base::Bytes bytes = makeSensorState("protobuf", state.range(0), /*seed=*/1);
+    for (auto _ : state) {
+        benchmark::DoNotOptimize(payload::decodePayloadTree(bytes, schema));
+    }
+    state.SetBytesProcessed(state.iterations() * std::ssize(bytes));
+}
+BENCHMARK_CAPTURE(decodeSensorState, guessed, {})->Arg(3)->Arg(3000);
+BENCHMARK_CAPTURE(decodeSensorState, named, {"State"})->Arg(3)->Arg(3000);
+
+/// The argument is the number of messages.
+void filterMessages(benchmark::State& state, const std::string& format, bool hasSchema) {
+    const payload::SchemaRef schema = hasSchema ? test::loadSensorSchema({"State"}) : nullptr;
+    std::vector<events::MessageRecord> messages(static_cast<std::size_t>(state.range(0)));
+    for (int seed = 0; events::MessageRecord& message : messages) {
+        message.payload = makeSensorState(format, /*count=*/3, seed++);
+    }
+    const bool isNumbered = format == "protobuf" && !hasSchema;
+    const filter::Filter filter(isNumbered ? "field.1.2>180" : "field.readings.temp>90",
+                                filter::messageFields());
+    for (auto _ : state) {
+        state.counters["matches"] = static_cast<double>(
+            std::ranges::count_if(messages, [&](const events::MessageRecord& message) {
+                filter::MessageMatcher matcher(message, schema);
+                return filter.evaluate([&](const filter::FilterTerm& term) {
+                    return matcher.match(term);
+                }) == filter::Match::Yes;
+            }));
+    }
+    state.counters["bytes"] = static_cast<double>(messages.back().payload->size());
+}
+BENCHMARK_CAPTURE(filterMessages, json, "json", false)->Arg(20'000);
+BENCHMARK_CAPTURE(filterMessages, msgpack, "msgpack", false)->Arg(20'000);
+BENCHMARK_CAPTURE(filterMessages, guessed, "protobuf", false)->Arg(20'000);
+BENCHMARK_CAPTURE(filterMessages, named, "protobuf", true)->Arg(20'000);
 
 [[maybe_unused]] const bool kIsRegistered = [] {
     for (const Syntax syntax : {Syntax::Json, Syntax::Msgpack, Syntax::Protobuf, Syntax::Gob}) {

@@ -66,7 +66,7 @@ foreach(folder models bridge widgets pages lab app)
       set(display ${SWIMSCOPE_XVFB_RUN} -a -s "-screen 0 1280x1024x24")
     endif()
     set(command ${display} $<TARGET_FILE:${program}> ${name})
-    if(name STREQUAL go_cluster_end_to_end AND NOT TARGET swimscope_gopeer)
+    if(name MATCHES "^(go_cluster|fields)_end_to_end$" AND NOT TARGET swimscope_gopeer)
       set(command ${CMAKE_COMMAND} -E echo "case ${name}: not run: the Go peer was not built")
     endif()
     if(${name}_needs)
@@ -140,7 +140,7 @@ endif()
 # The tests that use real sockets or child processes, or wait for a wall-clock timer. WindowFixture
 # refuses real sessions to all other tests.
 set(realtime_tests capture_controller classroom_end_to_end command_line feed_end_to_end demo_playback_end_to_end
-  demo_end_to_end desktop_alerts free_lab go_cluster_end_to_end member_views_model
+  demo_end_to_end desktop_alerts fields_end_to_end free_lab go_cluster_end_to_end member_views_model
   observe_end_to_end random_actions remote_prompts remote_session screenshot_tour session_flood
   slow_recording state_page task_dialog wayland_exit)
 list(JOIN realtime_tests "|" realtime_names)

@@ -9,6 +9,8 @@ import random
 import select
 import signal
 import subprocess
+import tempfile
+import time
 
 from support.harness import TIMEOUT, Case, JsonProcess, built, in_default_suite, wait_until
 from support.peers import GoPeer, SerfAgent, old_go_peer_path, wait_converged
@@ -98,6 +100,25 @@ class SendTest(Case):
         self.assertFalse(report["ok"])
         self.assertIn("refused", report["error"])
 
+    @in_default_suite
+    def test_named_fields_and_the_time_of_the_send_reach_listed_recipients(self):
+        a = GoPeer("a", self.network.address())
+        b = GoPeer("b", self.network.address(), a.address)
+        wait_converged([a, b], {"a", "b"})
+        proto = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "put.proto")
+        proto.write_text('syntax = "proto3"; message Put { sint32 delta = 1; fixed64 at = 2; }')
+        text = 'type(7, protobuf({"delta": -3, "at": now("ms")}))'
+        self.assertEqual(self.run_program("send", a.address, text).returncode, 2)
+        start = time.time_ns() // 10**6
+        done = self.run_program("send", a.address, "--proto", proto, "--proto-type", "7=Put",
+                                "--to", f"a, {b.address}", text)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn(b'"delta":-3', done.stdout)
+        for peer in (a, b):
+            payload = bytes.fromhex(peer.wait_event("message")["hex"])
+            self.assertEqual(payload[:4], b"\x07\x08\x05\x11")
+            self.assertIn(int.from_bytes(payload[4:], "little"), range(start, time.time_ns() // 10**6 + 1))
+
     def check_edited_records(self, name, revision_key, raw_key):
         """Lets Go encode random records, edits two values of each, and lets Go decode the result."""
         peer = GoPeer("a", self.network.address())
@@ -146,6 +167,7 @@ class SendTest(Case):
         self.record(str(counts))
         self.assertNotIn(0, counts["edits"], "no leaf of this level was editable")
         self.assertGreater(counts["equal"], 0, "no text was encoded without a sample")
+        self.assertGreater(counts["schemas"], 0, "no random schema was checked")
 
     @in_default_suite
     def test_a_broadcast_joins_only_with_consent_and_then_leaves(self):

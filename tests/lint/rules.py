@@ -30,13 +30,14 @@ DEPENDENCIES = {
     "diagnosis": "poller app_protocols",
     "products": "diagnosis",
     "events": "diagnosis",
+    "filter": "events",
     "capture": "events",
     "recording": "events",
     "session": "capture recording net logging",
     "sim": "app_protocols",
     "lab": "sim",
     "course": "lab",
-    "options": "session",
+    "options": "session filter",
     "service": "session",
     "cli": "options service lab products",
 }
@@ -46,7 +47,7 @@ for _layer, _direct in DEPENDENCIES.items():
     LAYERS[_layer] = set(_direct.split()).union(*(LAYERS[name] for name in _direct.split()))
 
 # Models and views may include the engine's value types, but nothing stateful.
-VALUE_LAYERS = {"base", "json", "diagnosis", "events", "app_protocols", "payload"}
+VALUE_LAYERS = {"base", "json", "diagnosis", "events", "filter", "app_protocols", "payload"}
 VALUE_HEADERS = {"engine/node/swim/member.h", "engine/node/swim/event.h", "engine/node/swim/counters.h",
                "engine/monitor/poller/member_view.h", "engine/monitor/poller/event.h",
                "engine/monitor/capture/packet.h", "engine/monitor/capture/packet_description.h",
@@ -101,7 +102,8 @@ LIBRARIES = {
     r"openssl/": {"base", "wire", "session"},
     r"(zlib|zconf)\.h": {"base"},
     r"google/protobuf/|.*\.pb\.h$": {"payload", "app_protocols", "products", "recording", "session"},
-    r"(sqlite3|zstd)\.h": {"recording"},
+    r"sqlite3\.h": {"recording"},
+    r"zstd\.h": {"payload", "recording"},
     r"pcap/": {"capture"},
     r"histedit\.h": {"cli"},
     r"CLI/": {"options", "cli"},

@@ -16,7 +16,7 @@ PARTS = {
     "common": ("platform", "base", "json", "msgpack", "logging", "io", "net"),
     "node": ("wire", "swim", "app_protocols", "library"),
     "payload": (),
-    "monitor": ("poller", "diagnosis", "events", "capture", "recording", "session"),
+    "monitor": ("poller", "diagnosis", "events", "filter", "capture", "recording", "session"),
     "products": (),
     "simulator": ("sim", "lab", "course"),
     "programs": ("cli", "options", "service"),

@@ -4,6 +4,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <cwchar>
+#include <cwctype>
 #include <utility>
 
 #include <fcntl.h>
@@ -70,18 +71,35 @@ struct Utf8Locale::Saved {
     locale_t locale;
 };
 
+namespace {
+
+/// Returns null if no UTF-8 locale is installed.
+locale_t findUtf8Locale() {
+    static const locale_t kLocale = [] {
+        const locale_t neutral = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+        return neutral != nullptr ? neutral : ::newlocale(LC_CTYPE_MASK, "en_US.UTF-8", nullptr);
+    }();
+    return kLocale;
+}
+
+}  // namespace
+
+char32_t toLowercase(char32_t code) {
+    const locale_t locale = findUtf8Locale();
+    return locale != nullptr
+               ? static_cast<char32_t>(::towlower_l(static_cast<wint_t>(code), locale))
+               : code;
+}
+
 Utf8Locale::Utf8Locale() {
-    for (const char* name : {"C.UTF-8", "en_US.UTF-8"}) {
-        if (const locale_t locale = ::newlocale(LC_CTYPE_MASK, name, nullptr)) {
-            m_saved = std::make_unique<Saved>(Saved{::uselocale(locale)});
-            return;
-        }
+    if (const locale_t locale = findUtf8Locale()) {
+        m_saved = std::make_unique<Saved>(Saved{::uselocale(locale)});
     }
 }
 
 Utf8Locale::~Utf8Locale() {
     if (m_saved) {
-        ::freelocale(::uselocale(m_saved->locale));
+        ::uselocale(m_saved->locale);
     }
 }
 

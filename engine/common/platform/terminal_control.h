@@ -35,6 +35,9 @@ struct PseudoTerminal {
 /// Returns nullopt on failure. Not thread-safe.
 std::optional<PseudoTerminal> openPseudoTerminal();
 
+/// Returns the lowercase form of a code point, or `code` if no UTF-8 locale is installed.
+char32_t toLowercase(char32_t code);
+
 /// While in scope, the character functions of the C library use UTF-8 on the calling thread.
 class Utf8Locale {
 public:

@@ -56,11 +56,13 @@ std::uint64_t measureUserPayload(const Part& part, bool isTcp) {
     return part.size - std::min(part.size, header);
 }
 
-Phrase appendPreview(const Phrase& text, base::BytesView payload) {
+Phrase appendPreview(const Phrase& text, base::BytesView payload,
+                     const payload::SchemaRef& schema) {
     if (payload.empty()) {
         return text;
     }
-    return phrase("{0}: {1}", text, payload::previewPayloadTree(payload, kSummaryPreviewChars));
+    return phrase("{0}: {1}", text,
+                  payload::previewPayloadTree(payload, kSummaryPreviewChars, {schema}));
 }
 
 Phrase nameLayer(Kind kind) {
@@ -92,6 +94,7 @@ std::string formatAddress(base::BytesView ip, std::uint16_t port) {
 /// lets a small packet contain a thousand large messages.
 struct TreeContext {
     std::string_view productId;
+    payload::SchemaRef schema;
     /// Remaining numbers of push/pull entries, of payload values and of payload bytes to decode.
     std::size_t entries = kMaxListedItems;
     std::size_t values = 8 * kMaxListedItems;
@@ -167,7 +170,7 @@ private:
     }
     void read(const wire::Ack& ack) {
         setSeqNo(ack.seqNo);
-        addPayload("Payload", ack.payload.value_or(base::BytesView()));
+        addPayload("Payload", ack.payload.value_or(base::BytesView()), payload::PayloadRole::Ack);
     }
     void read(const wire::Nack& nack) { setSeqNo(nack.seqNo); }
     void read(const wire::Suspect& suspect) {
@@ -220,7 +223,7 @@ private:
             versions += (versions.empty() ? "" : " ") + std::to_string(version);
         }
         add("Vsn", versions);
-        addPayload("Meta", entry.meta);
+        addPayload("Meta", entry.meta, payload::PayloadRole::Meta);
     }
     /// Omits a field without a value.
     void add(const char* name, std::string_view value) {
@@ -229,7 +232,7 @@ private:
                 {verbatim(name), verbatim(base::truncateText(value, kMaxValueChars))});
         }
     }
-    void addPayload(const char* name, base::BytesView bytes, std::string_view productId = {});
+    void addPayload(const char* name, base::BytesView bytes, payload::PayloadRole role);
     void addValues(const json::Value& container, Field& parent, std::size_t depth);
 
     Field* m_field;
@@ -246,7 +249,7 @@ void MessageReader::readUser(const Part& part, bool isTcp) {
     detail = phrase("({0})", base::formatSize(size));
     const base::BytesView payload = readUserPayload(part, isTcp);
     if (m_field && !payload.empty()) {
-        addPayload("Payload", payload, m_tree->productId);
+        addPayload("Payload", payload, payload::PayloadRole::Message);
         m_field->children.back().size = size;
     }
 }
@@ -278,11 +281,10 @@ void MessageReader::readPushPull(base::BytesView body) {
     if (message && reader.unreadNodeCount() > 0) {
         message->children.push_back({phrase("{0} more", reader.unreadNodeCount())});
     }
-    addPayload("UserState", reader.userState());
+    addPayload("UserState", reader.userState(), payload::PayloadRole::State);
 }
 
-void MessageReader::addPayload(const char* name, base::BytesView bytes,
-                               std::string_view productId) {
+void MessageReader::addPayload(const char* name, base::BytesView bytes, payload::PayloadRole role) {
     if (!m_field || bytes.empty()) {
         return;
     }
@@ -292,9 +294,12 @@ void MessageReader::addPayload(const char* name, base::BytesView bytes,
         return;
     }
     m_tree->payloadBytes -= bytes.size();
-    const payload::DecodedPayload payload = events::decodeMessage(bytes, productId);
+    const std::string_view productId =
+        role == payload::PayloadRole::Message ? m_tree->productId : "";
+    const payload::DecodedPayload payload =
+        events::decodeMessage(bytes, productId, {m_tree->schema, role});
     if (!payload.isStructured()) {
-        field.value = payload::previewPayload(bytes, kMaxValueChars);
+        field.value = payload::previewPayload(bytes, kMaxValueChars, {m_tree->schema, role});
         return;
     }
     field.value = app_protocols::isTagMap(bytes) ? phrase("Serf tags") : payload.describeFormat();
@@ -402,7 +407,8 @@ std::vector<std::string_view> listMessageTypes() {
     return names;
 }
 
-PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
+PacketSummary summarize(const Packet& packet, bool previewsPayloads,
+                        const payload::SchemaRef& schema) {
     PacketSummary summary;
     summary.kind = classify(packet);
     if (packet.hasOnlySize()) {
@@ -428,7 +434,7 @@ PacketSummary summarize(const Packet& packet, bool previewsPayloads) {
             const MessageReader message(part, packet.isTcp);
             Phrase text = phrase("{0} {1}", nameType(type), message.detail);
             if (previewsPayloads && type == Type::User && count < kMaxSummarizedMessages) {
-                text = appendPreview(text, readUserPayload(part, packet.isTcp));
+                text = appendPreview(text, readUserPayload(part, packet.isTcp), schema);
             }
             append(nameType(type), text);
             if (!message.node.empty()) {
@@ -463,9 +469,9 @@ bool hasContent(const Packet& packet, const ContentPredicate& matches) {
     });
 }
 
-Field describe(const Packet& packet, std::string_view productId) {
+Field describe(const Packet& packet, std::string_view productId, const payload::SchemaRef& schema) {
     Field root{nameLayer(Kind::Packet)};
-    TreeContext tree{productId};
+    TreeContext tree{productId, schema};
     std::vector<Field*> open;
     for (const Part& part : packet.parts) {
         Field field = describePart(part, packet.isTcp, tree);

@@ -8,6 +8,7 @@
 
 #include "engine/monitor/capture/packet.h"
 #include "engine/monitor/capture/packet_kind.h"
+#include "engine/payload/schema.h"
 
 /// The text of a packet for the GUI and the CLI. Messages and their fields have memberlist's names.
 /// The functions accept the packets of an untrusted remote engine, and are thread-safe.
@@ -39,7 +40,8 @@ struct PacketSummary {
 };
 /// With `previewsPayloads`, the text has the start of each user message. That decodes up to eight
 /// payloads, so request it only for display.
-PacketSummary summarize(const Packet& packet, bool previewsPayloads = false);
+PacketSummary summarize(const Packet& packet, bool previewsPayloads = false,
+                        const payload::SchemaRef& schema = {});
 /// Returns "ping", "ack" and so on, and "rejected".
 std::vector<std::string_view> listMessageTypes();
 
@@ -71,6 +73,7 @@ struct Field {
     std::optional<ByteRange> range{};
 };
 /// Returns the layers, messages and fields. `productId` selects the schema of user messages.
-Field describe(const Packet& packet, std::string_view productId = {});
+Field describe(const Packet& packet, std::string_view productId = {},
+               const payload::SchemaRef& schema = {});
 
 }  // namespace swimscope::capture

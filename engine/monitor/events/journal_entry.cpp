@@ -113,7 +113,7 @@ JournalEntry JournalEntry::makeSingleJoin(std::size_t index) const {
     return entry;
 }
 
-std::string formatMetadata(base::BytesView meta) {
+std::string formatMetadata(base::BytesView meta, const payload::SchemaRef& schema) {
     std::string text;
     for (const auto& [key, value] : app_protocols::readTags(meta)) {
         base::appendItem(text, " ", base::printable(key) + "=" + base::printable(value));
@@ -121,7 +121,7 @@ std::string formatMetadata(base::BytesView meta) {
     if (!text.empty()) {
         return text;
     }
-    return app_protocols::previewMeta(meta, app_protocols::kMaxMetaBytes).english();
+    return app_protocols::previewMeta(meta, app_protocols::kMaxMetaBytes, schema).english();
 }
 
 }  // namespace swimscope::events

@@ -11,6 +11,7 @@
 #include "engine/common/base/phrase.h"
 #include "engine/common/base/time.h"
 #include "engine/node/swim/member.h"
+#include "engine/payload/schema.h"
 
 namespace swimscope::events {
 
@@ -146,6 +147,6 @@ struct JournalEntry {
 };
 
 /// Formats a node's metadata as "key=value" pairs, or else as text or hex. The result is escaped.
-std::string formatMetadata(base::BytesView meta);
+std::string formatMetadata(base::BytesView meta, const payload::SchemaRef& schema = {});
 
 }  // namespace swimscope::events

@@ -6,6 +6,7 @@
 #include "engine/common/base/format.h"
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/events/payload_decoder.h"
+#include "engine/payload/compressed_payload.h"
 
 namespace swimscope::events {
 
@@ -133,25 +134,29 @@ base::Phrase countCopies(const MessageRecord& message) {
                         "{0} copies from {1} senders", message.copyCount, message.senderCount);
 }
 
-base::Phrase previewMessagePayload(const MessageRecord& message, std::size_t maxChars) {
+base::Phrase previewMessagePayload(const MessageRecord& message, std::size_t maxChars,
+                                   const payload::SchemaRef& schema) {
     const base::Bytes& payload = *message.payload;
     if (payload.empty()) {
         return message.omitted > 0 ? base::phrase("(payload not recorded)") : base::Phrase();
     }
     const std::string& productId = message.header->productId;
     const auto description = diagnosis::knownProducts().find(productId).describeMessage(payload);
-    if (!description) {
-        return payload::previewPayloadTree(payload, maxChars);
+    // The start of a payload does not show whether a type fits.
+    const payload::PayloadSchema applied{message.omitted == 0 ? schema : nullptr};
+    if (!description && !payload::isCompressed(payload)) {
+        return payload::previewPayloadTree(payload, maxChars, applied);
     }
-    if (!description->summary.empty()) {
+    if (description && !description->summary.empty()) {
         return description->summary;
     }
-    const payload::DecodedPayload decoded = decodeMessage(payload, productId);
-    if (!decoded.isStructured()) {
+    const payload::DecodedPayload decoded = decodeMessageTree(payload, productId, applied);
+    if (decoded.value.type == json::Type::Null) {
         return payload::previewPayloadTree(payload, maxChars);
     }
-    return base::verbatim(
-        base::printable(base::truncateText(json::write(decoded.value), maxChars)));
+    const base::Phrase text =
+        base::verbatim(base::printable(base::truncateText(json::write(decoded.value), maxChars)));
+    return description ? text : base::phrase("{0}: {1}", decoded.productFormat, text);
 }
 
 }  // namespace
@@ -254,10 +259,11 @@ base::Phrase formatDelivery(const MessageRecord& message) {
     return base::phrase("Reliable");
 }
 
-base::Phrase previewMessage(const MessageRecord& message, std::size_t maxChars) {
+base::Phrase previewMessage(const MessageRecord& message, std::size_t maxChars,
+                            const payload::SchemaRef& schema) {
     const MessageHeader& header = *message.header;
     const std::string title = base::printable(header.name.empty() ? header.format : header.name);
-    base::Phrase text = previewMessagePayload(message, maxChars);
+    base::Phrase text = previewMessagePayload(message, maxChars, schema);
     if (title.empty()) {
         return text;
     }

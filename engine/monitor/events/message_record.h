@@ -14,6 +14,7 @@
 #include "engine/common/base/phrase.h"
 #include "engine/common/base/shared.h"
 #include "engine/common/base/time.h"
+#include "engine/payload/schema.h"
 
 /// A user message with all that is known about its delivery. capture::MessageTracker decides which
 /// copies share a record. Peers control all strings, so escape them for display.
@@ -248,7 +249,8 @@ using MessagePayloads = std::map<MessageId, base::Shared<base::Bytes>>;
 base::Phrase formatDelivery(const MessageRecord& message);
 /// Returns one line with the name or format and about `maxChars` characters of the payload, such
 /// as "deploy: v2" or "(payload not recorded)". Control characters are escaped.
-base::Phrase previewMessage(const MessageRecord& message, std::size_t maxChars);
+base::Phrase previewMessage(const MessageRecord& message, std::size_t maxChars,
+                            const payload::SchemaRef& schema = {});
 /// Returns the verdict, such as "Sending", "Sent to db-1" or "Confirmed by 7 of 7". It counts the
 /// copies only of a message that keeps circulating. Empty for most received messages.
 base::Phrase formatMessageResult(const MessageRecord& message);

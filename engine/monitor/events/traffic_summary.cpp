@@ -107,12 +107,27 @@ void addDistributionRows(const KindTraffic& traffic, std::vector<TrafficRow>& ro
     }
 }
 
+base::Phrase nameTrafficKind(const TrafficKind& kind, const payload::SchemaRef& schema) {
+    if (!schema) {
+        return kind.name;
+    }
+    for (const auto& [target, type] : schema->assignedTypes()) {
+        const std::string content =
+            target.typeByte ? makeTypeByteKind(*target.typeByte).id : "protobuf";
+        if (target.role == payload::PayloadRole::Message && kind.id.ends_with('-' + content)) {
+            return base::phrase("{0} ({1})", kind.name, type->name);
+        }
+    }
+    return kind.name;
+}
+
 void addKindRows(const TrafficSummary& summary, const KindTraffic& traffic,
-                 std::vector<TrafficRow>& rows) {
+                 const payload::SchemaRef& schema, std::vector<TrafficRow>& rows) {
     const auto addDetail = [&rows](base::Phrase label, base::Phrase value) {
         rows.push_back({true, std::move(label), std::move(value)});
     };
-    rows.push_back({false, traffic.kind.name, formatTrafficCount(traffic.count), traffic.kind.id});
+    rows.push_back({false, nameTrafficKind(traffic.kind, schema), formatTrafficCount(traffic.count),
+                    traffic.kind.id});
     if (const std::optional<double> rate = summary.findRate(traffic)) {
         addDetail(base::phrase("Rate"), base::phrase("{0}/s", formatTrafficRate(*rate)));
     }
@@ -190,7 +205,8 @@ std::optional<double> TrafficSummary::findRate(const KindTraffic& traffic) const
 }
 
 std::vector<TrafficRow> tabulateTraffic(const TrafficSummary& summary,
-                                        std::optional<std::uint64_t> droppedCount) {
+                                        std::optional<std::uint64_t> droppedCount,
+                                        const payload::SchemaRef& schema) {
     std::vector<TrafficRow> rows{
         {false, base::phrase("Messages"), formatTrafficCount(summary.messageCount())}};
     if (summary.missingLink) {
@@ -199,7 +215,7 @@ std::vector<TrafficRow> tabulateTraffic(const TrafficSummary& summary,
                                 summary.missingLink->first, summary.missingLink->second)});
     }
     for (const KindTraffic& traffic : summary.kinds) {
-        addKindRows(summary, traffic, rows);
+        addKindRows(summary, traffic, schema, rows);
     }
     rows.push_back(
         {false, base::phrase("Rejected packets"), formatTrafficCount(summary.rejectedCount())});

@@ -99,7 +99,9 @@ struct TrafficRow {
 };
 
 /// `droppedCount` is unset if the source does not report dropped packets, as a file does not.
+/// A kind of protobuf has the name of the type that `schema` assigns to it.
 std::vector<TrafficRow> tabulateTraffic(const TrafficSummary& summary,
-                                        std::optional<std::uint64_t> droppedCount);
+                                        std::optional<std::uint64_t> droppedCount,
+                                        const payload::SchemaRef& schema = {});
 
 }  // namespace swimscope::events

@@ -12,7 +12,9 @@
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/tags.h"
 #include "engine/payload/comparison.h"
+#include "engine/payload/field_values.h"
 #include "engine/payload/payload.h"
+#include "engine/payload/protobuf_scalars.h"
 
 namespace swimscope::app_protocols {
 
@@ -40,6 +42,23 @@ std::size_t measureFields(const Tags& fields) {
     return bytes;
 }
 
+/// Adds the numbers, Booleans and enums that protobuf omits because they are zero.
+void addDefaultFields(const payload::DecodedPayload& payload, Tags& fields) {
+    for (const payload::SchemaField& field : payload.type->fields) {
+        const bool hasRoom =
+            fields.size() < kMaxMetaFields && measureFields(fields) < kMaxMetaFieldBytes / 2;
+        const bool isNumeric = payload::findNumberCodec(field.kind) != nullptr && !field.isRepeated;
+        if (!hasRoom || !isNumeric || fields.contains(field.name)) {
+            continue;
+        }
+        const payload::FieldValues values =
+            payload::readField(payload, {.steps = {{.text = field.name}}});
+        if (!values.empty()) {
+            fields[field.name] = values.front().text;
+        }
+    }
+}
+
 std::size_t measureDepth(const json::Value& value) {
     std::size_t depth = 0;
     for (const json::Value& child : value.children) {
@@ -49,11 +68,12 @@ std::size_t measureDepth(const json::Value& value) {
     return isContainer ? depth + 1 : 0;
 }
 
-/// Returns true for JSON, msgpack or gob with at most `maxDepth` levels. Unlike protobuf, those
-/// formats name their fields.
+/// Returns true for JSON, msgpack or gob with at most `maxDepth` levels. Protobuf has names
+/// only with a schema.
 bool hasNamedFields(const payload::DecodedPayload& payload, std::size_t maxDepth) {
-    return payload.isStructured() && payload.format != payload::DecodedPayload::Format::Protobuf &&
-           measureDepth(payload.value) <= maxDepth;
+    const bool hasNames =
+        payload.format != payload::DecodedPayload::Format::Protobuf || payload.type != nullptr;
+    return payload.isStructured() && hasNames && measureDepth(payload.value) <= maxDepth;
 }
 
 void canonicalize(json::Value& value) {
@@ -94,13 +114,17 @@ std::optional<std::string> toCanonicalJson(base::BytesView bytes) {
     return json::write(payload.value);
 }
 
-Tags readDisplayTags(base::BytesView meta) {
+Tags readDisplayTags(base::BytesView meta, const payload::SchemaRef& schema) {
     if (meta.size() <= kMaxMetaBytes && !isTagMap(meta)) {
         // Fields take precedence, because JSON that contains "=" can also be valid tag text.
-        const payload::DecodedPayload payload = payload::decodePayload(meta);
+        const payload::DecodedPayload payload = payload::decodePayload(
+            meta, payload::PayloadForm::Outer, {schema, payload::PayloadRole::Meta});
         Tags fields;
         if (payload.value.type == json::Type::Object && hasNamedFields(payload, kMaxMetaDepth)) {
             flattenObject(payload.value, "", fields);
+        }
+        if (payload.type != nullptr && !fields.empty()) {
+            addDefaultFields(payload, fields);
         }
         if (!fields.empty() && fields.size() <= kMaxMetaFields &&
             measureFields(fields) <= kMaxMetaFieldBytes) {
@@ -110,11 +134,13 @@ Tags readDisplayTags(base::BytesView meta) {
     return readTags(meta);
 }
 
-base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars) {
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars,
+                         const payload::SchemaRef& schema) {
     if (isBareJsonMarker(base::asText(meta))) {
         return {};
     }
-    return payload::previewPayload(displayableMeta(meta), maxChars);
+    return payload::previewPayload(displayableMeta(meta), maxChars,
+                                   {schema, payload::PayloadRole::Meta});
 }
 
 }  // namespace swimscope::app_protocols

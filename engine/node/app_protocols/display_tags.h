@@ -9,6 +9,7 @@
 #include "engine/common/base/phrase.h"
 #include "engine/common/json/json.h"
 #include "engine/node/app_protocols/event.h"
+#include "engine/payload/schema.h"
 
 namespace swimscope::app_protocols {
 
@@ -29,13 +30,14 @@ enum class PayloadFormat : std::uint8_t {
 /// Callable from any thread.
 PayloadFormat detectPayloadFormat(base::BytesView payload);
 
-/// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON object
-/// or msgpack map, or else readTags(). Nested keys are joined with dots, and a value other than a
-/// string keeps its JSON form. Metadata that is malformed or exceeds kMaxMetaBytes or one of the
-/// limits above has no fields. Callable from any thread.
+/// Returns the tags by which a node is displayed, filtered and grouped: the fields of a JSON
+/// object, a msgpack map or protobuf with a type in `schema`, or else readTags(). Nested keys are
+/// joined with dots, and a value other than a string keeps its JSON form. Metadata that is
+/// malformed or exceeds kMaxMetaBytes or one of the limits above has no fields. Callable from any
+/// thread.
 ///
 /// The diagnosis uses readTags(), because a field such as `role` has no meaning to Serf or Consul.
-Tags readDisplayTags(base::BytesView meta);
+Tags readDisplayTags(base::BytesView meta, const payload::SchemaRef& schema = {});
 
 /// Converts a JSON or msgpack container to compact JSON with sorted keys, so that equal values have
 /// equal text. A type byte is skipped. Returns nullopt for other input and above
@@ -44,6 +46,7 @@ std::optional<std::string> toCanonicalJson(base::BytesView bytes);
 
 /// Returns payload::previewPayload() of a node's metadata, or an empty line if `meta` only encodes
 /// an empty set of tags: Serf's empty tag map, or Swimscope's JSON object without fields.
-base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars);
+base::Phrase previewMeta(base::BytesView meta, std::size_t maxChars,
+                         const payload::SchemaRef& schema = {});
 
 }  // namespace swimscope::app_protocols

@@ -172,6 +172,11 @@ ClusterProfile ConnectionController::completeSettings(ClusterProfile cluster) co
     if (settings.capture.empty() && hasCurrentTarget(cluster)) {
         settings.capture = m_cluster.settings.capture;
     }
+    if (cluster.id.isEmpty() && !settings.isDemo()) {
+        DecodingChoices choices = DecodingChoices::fromSettings(settings);
+        choices.fillFrom(DecodingChoices::fromSettings(m_recents.findSettings(settings)));
+        choices.applyTo(settings);
+    }
     settings.profileId = cluster.id;
     settings.isProduction = cluster.production;
     if (!settings.joinConsent) {
@@ -284,6 +289,9 @@ void ConnectionController::rememberClusterSize() {
     if (count == 0 || (!isNewProduct && !isNewSize)) {
         return;
     }
+    if (m_storedDetails.nodeCount == 0) {
+        restoreDecodingOfNodes();
+    }
     m_storedDetails.product = product;
     m_storedDetails.nodeCount = count;
     m_nextSizeUpdate.setRemainingTime(kSizeUpdateInterval);
@@ -356,6 +364,32 @@ void ConnectionController::rememberNodeName(const std::string& name) {
 void ConnectionController::setAlwaysPing(bool isEnabled) {
     rememberSetting([isEnabled](ConnectionSettings& settings) { settings.alwaysPing = isEnabled; });
     m_bridge.setPolling({.alwaysPing = isEnabled});
+}
+
+/// The user may have made the choices while connected through another node.
+void ConnectionController::restoreDecodingOfNodes() {
+    if (!m_cluster.id.isEmpty() || isShowingFile() || m_cluster.settings.isDemo()) {
+        return;
+    }
+    QStringList addresses;
+    for (const NodeName& name : m_bridge.nodes().nodeNames()) {
+        addresses << m_bridge.nodes().record(name)->addressText();
+    }
+    DecodingChoices choices = m_bridge.decoding().choices();
+    for (const ConnectionSettings& other :
+         m_recents.listSettingsOfNodes(m_cluster.settings, addresses)) {
+        if (choices == DecodingChoices()) {
+            choices = DecodingChoices::fromSettings(other);
+        }
+    }
+    m_bridge.decoding().setChoices(choices);
+    choices.applyTo(m_cluster.settings);
+}
+
+void ConnectionController::rememberDecoding(const DecodingChoices& choices) {
+    if (!isShowingFile() && !m_cluster.settings.isDemo()) {
+        rememberSetting([&choices](ConnectionSettings& settings) { choices.applyTo(settings); });
+    }
 }
 
 void ConnectionController::rememberSetting(const std::function<void(ConnectionSettings&)>& edit) {

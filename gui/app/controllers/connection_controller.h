@@ -20,6 +20,7 @@ class QWidget;
 namespace swimscope::gui {
 
 class ConnectionDialog;
+struct DecodingChoices;
 class KeyStore;
 class SessionBridge;
 
@@ -88,6 +89,8 @@ public:
     void noteAccessMode(AccessMode mode);
     /// Changes session::LiveSettings::alwaysPing in the running session and in its profile.
     void setAlwaysPing(bool isEnabled);
+    /// Stores the choices for the current cluster, unless the window shows a file or the demo.
+    void rememberDecoding(const DecodingChoices& choices);
     /// Returns true if connectivity may be measured. Measuring sends UDP packets, so TCP-only
     /// Observe mode asks for confirmation once per session.
     bool confirmMeasurement();
@@ -140,6 +143,7 @@ private:
     /// Applies `edit` to the recent entry of the current cluster, if there is one.
     void editRecentDetails(const std::function<void(RecentDetails&)>& edit);
     void rememberClusterSize();
+    void restoreDecodingOfNodes();
     /// Names a Swimscope cluster after its first node, also once that node has stopped.
     void rememberFounder();
     std::optional<base::Bytes> findTypedMetadata();

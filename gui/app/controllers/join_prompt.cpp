@@ -48,6 +48,7 @@ void JoinPrompt::update() {
     };
     m_dialog = new JoinDialog(plan, ConfirmationContext(m_cluster).name, m_cluster.production,
                               &m_window, isNameInUse, m_captureAction);
+    m_dialog->useSchema(m_bridge.decoding().schema());
     if (const auto meta = m_metadataSource ? m_metadataSource() : std::nullopt) {
         m_dialog->prefillMetadata(*meta);
     }

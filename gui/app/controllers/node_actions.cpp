@@ -298,6 +298,7 @@ void NodeActions::editMetadata() {
     m_metadataCommand = 0;
     m_dialog = new MetadataDialog(base::toBytes(local->meta()),
                                   status.sendContext().usesSerfProtocol(), &m_window);
+    m_dialog->useSchema(m_bridge.decoding().schema());
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_dialog, &MetadataDialog::applyRequested, this, &NodeActions::applyMetadata);
     m_dialog->open();

@@ -7,6 +7,7 @@
 #include "engine/common/base/seed.h"
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/session/settings/settings.h"
+#include "engine/programs/options/field_options.h"
 #include "engine/programs/options/shared_options.h"
 #include "engine/simulator/lab/limits.h"
 #include "gui/models/common/engine_text.h"
@@ -215,6 +216,10 @@ options::Parsed<StartOptions> parseCommandLine(options::Arguments arguments,
         options::checkRange("--screenshot-after", start.screenshotDelaySeconds, 1,
                             kMaxScreenshotDelaySeconds);
         readConnection(app, given, start);
+        // A profile or an earlier session can supply the files of --proto-type.
+        if (start.settings.values.contains("proto")) {
+            options::loadGivenSchema(start.settings);
+        }
     });
 }
 

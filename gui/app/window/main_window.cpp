@@ -11,8 +11,10 @@
 #include "gui/app/controllers/banner_controller.h"
 #include "gui/app/controllers/capture_controller.h"
 #include "gui/app/controllers/confirmations.h"
+#include "gui/app/controllers/decoding_controller.h"
 #include "gui/app/controllers/demo_controller.h"
 #include "gui/app/controllers/demo_playback_controller.h"
+#include "gui/app/controllers/effect_controller.h"
 #include "gui/app/controllers/history_controller.h"
 #include "gui/app/controllers/live_capture_controller.h"
 #include "gui/app/controllers/node_actions.h"
@@ -92,6 +94,8 @@ MainWindow::MainWindow(SessionBridge& bridge, Translator& translator, ProfileSto
     new PollingController(bridge, m_menus, m_widgets, this);
     new CaptureController(bridge, m_widgets, *this);
     new LiveCaptureController(bridge, m_menus, m_widgets, m_connections.joinPrompt(), *this);
+    new DecodingController(bridge, m_connections, m_menus, m_widgets, *this);
+    new EffectController(bridge, m_widgets.pages->messages(), *this);
     addPageActions();
     connectAlerts(persistence == Persistence::Enabled);
     addHelpActions();

@@ -41,8 +41,8 @@ WindowMenus::WindowMenus(QMainWindow& window) : QObject(&window), m_window(windo
     addMenu({"fileMenu", tr("&File")}, {Section::Connect, Section::Open, Section::LabStart,
                                         Section::StartPage, Section::Quit});
     addMenu({"editMenu", tr("&Edit")}, {Section::Copy});
-    addMenu({"viewMenu", tr("&View")},
-            {Section::History, Section::Appearance, Section::Zoom, Section::Screen});
+    addMenu({"viewMenu", tr("&View")}, {Section::History, Section::Decoding, Section::Appearance,
+                                        Section::Zoom, Section::Screen});
     addMenu({"clusterMenu", tr("&Cluster")},
             {Section::Mode, Section::Polling, Section::LocalNode, Section::Alerts});
     addMenu({"helpMenu", tr("&Help")}, {Section::Help});

@@ -33,6 +33,7 @@ public:
         History,
         Playback,
         HistorySettings,
+        Decoding,
         Appearance,
         Zoom,
         Screen,

@@ -64,7 +64,7 @@ void WindowWidgets::makeCentralWidget(QMainWindow& window, SessionBridge& bridge
     welcome = new WelcomePage(centralStack);
     pages = new SessionPages(
         {bridge.nodes(), bridge.memberViews(), bridge.connectivity(), bridge.findings(),
-         bridge.console(), bridge.packets(), bridge.status(), bridge.history()},
+         bridge.console(), bridge.packets(), bridge.status(), bridge.history(), bridge.decoding()},
         centralStack);
     // The welcome view needs to scroll in a short window.
     centralStack->addWidget(makeScrollArea(centralStack, QStringLiteral("welcomeScroll"), welcome));

@@ -118,12 +118,15 @@ QString TextFormat::age(base::Duration length, bool isStartTimeEstimated) {
     return isStartTimeEstimated ? tr("more than %1", "a duration").arg(least) : least;
 }
 
-QString TextFormat::preview(base::BytesView bytes, int maxChars) {
-    return translatePhrase(payload::previewPayload(bytes, static_cast<std::size_t>(maxChars)));
+QString TextFormat::preview(base::BytesView bytes, int maxChars,
+                            const payload::PayloadSchema& schema) {
+    return translatePhrase(
+        payload::previewPayload(bytes, static_cast<std::size_t>(maxChars), schema));
 }
 
-QString TextFormat::metadata(base::BytesView meta, int maxChars) {
-    return translatePhrase(app_protocols::previewMeta(meta, static_cast<std::size_t>(maxChars)));
+QString TextFormat::metadata(base::BytesView meta, int maxChars, const payload::SchemaRef& schema) {
+    return translatePhrase(
+        app_protocols::previewMeta(meta, static_cast<std::size_t>(maxChars), schema));
 }
 
 QString TextFormat::escapeForDisplay(const std::string& raw) {

@@ -14,6 +14,7 @@
 #include "engine/common/base/localized_text.h"
 #include "engine/node/app_protocols/event.h"
 #include "engine/node/swim/member.h"
+#include "engine/payload/schema.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 
@@ -64,9 +65,11 @@ public:
     static QString age(base::Duration length, bool isStartTimeEstimated);
 
     /// See payload::previewPayload().
-    static QString preview(base::BytesView bytes, int maxChars);
+    static QString preview(base::BytesView bytes, int maxChars,
+                           const payload::PayloadSchema& schema = {});
 
-    static QString metadata(base::BytesView meta, int maxChars);
+    static QString metadata(base::BytesView meta, int maxChars,
+                            const payload::SchemaRef& schema = {});
 
     /// Converts untrusted text for display. Invalid UTF-8 and invisible characters are escaped, as
     /// in "\xff". Line breaks are preserved.

@@ -122,6 +122,31 @@ RecentDetails RecentClusters::findDetails(const QString& profile,
     return {};
 }
 
+ConnectionSettings RecentClusters::findSettings(const ConnectionSettings& settings) const {
+    const RecentCluster wanted = makeRecentCluster({}, settings);
+    const auto recent = std::ranges::find_if(
+        m_recent, [&wanted](const RecentCluster& other) { return isSameCluster(other, wanted); });
+    return recent == m_recent.end() ? ConnectionSettings() : recent->settings;
+}
+
+QList<ConnectionSettings> RecentClusters::listSettingsOfNodes(const ConnectionSettings& settings,
+                                                              const QStringList& addresses) const {
+    const auto isNode = [&addresses](const std::string& seed) {
+        const QString text = QString::fromStdString(seed);
+        return addresses.contains(text) || addresses.contains(text + QLatin1String(":7946"));
+    };
+    QList<ConnectionSettings> found;
+    for (const RecentCluster& recent : m_recent) {
+        const ConnectionSettings& other = recent.settings;
+        const bool hasSameRoute =
+            other.routeText() == settings.routeText() && other.label == settings.label;
+        if (recent.profile.isEmpty() && hasSameRoute && std::ranges::any_of(other.seeds, isNode)) {
+            found << other;
+        }
+    }
+    return found;
+}
+
 void RecentClusters::setDetails(const QString& profile, const ConnectionSettings& settings,
                                 const RecentDetails& details) {
     const RecentCluster wanted = makeRecentCluster(profile, settings);

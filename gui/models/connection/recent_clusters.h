@@ -52,6 +52,12 @@ public:
     void add(const QString& profile, const ConnectionSettings& settings, base::WallTime now);
     /// Returns empty details for a cluster that is not listed.
     RecentDetails findDetails(const QString& profile, const ConnectionSettings& settings) const;
+    /// Returns the last settings of the unsaved connection to the same cluster, or the defaults.
+    ConnectionSettings findSettings(const ConnectionSettings& settings) const;
+    /// Returns the settings of the unsaved connections, newest first, that have reached one of
+    /// these nodes by the same route. Each address is "IP:PORT".
+    QList<ConnectionSettings> listSettingsOfNodes(const ConnectionSettings& settings,
+                                                  const QStringList& addresses) const;
     /// Does nothing for a cluster that is not listed.
     void setDetails(const QString& profile, const ConnectionSettings& settings,
                     const RecentDetails& details);

@@ -24,7 +24,8 @@ namespace {
 
 /// A file without a version has version 1, which Swimscope 0.7 and 0.8 wrote. It identifies the
 /// cluster of its recipients only by the entered address.
-constexpr int kSavedMessageVersion = 2;
+/// Version 3 adds the input with `now()`.
+constexpr int kSavedMessageVersion = 3;
 /// Room for the largest payload and the nodes of the largest cluster.
 constexpr qint64 kMaxSavedMessageBytes = 32 << 20;
 
@@ -92,6 +93,34 @@ RecipientScope decodeScope(const QJsonObject& object) {
     return scope;
 }
 
+QJsonObject encodeSavedInput(const payload::PayloadSource& input) {
+    QJsonObject object{
+        {"format", QString::fromStdString(std::string(payload::syntaxName(input.syntax)))},
+        {"text", QString::fromStdString(input.text)},
+        {"sampleBase64", QString::fromLatin1(toByteArray(input.sample).toBase64())}};
+    if (input.typeByte) {
+        object["typeByte"] = *input.typeByte;
+    }
+    return object;
+}
+
+std::optional<payload::PayloadSource> decodeSavedInput(const QJsonObject& object) {
+    const auto syntax = payload::parseSyntaxName(object["format"].toString().toStdString());
+    payload::PayloadSource input{.text = object["text"].toString().toStdString()};
+    const int typeByte = object.contains("typeByte") ? object["typeByte"].toInt(-1) : 0;
+    const bool hasSample =
+        base::fromBase64(object["sampleBase64"].toString().toStdString(), input.sample);
+    const bool hasText = syntax && !input.text.empty();
+    if (!hasText || !hasSample || !std::in_range<std::uint8_t>(typeByte)) {
+        return std::nullopt;
+    }
+    input.syntax = *syntax;
+    if (object.contains("typeByte")) {
+        input.typeByte = static_cast<std::uint8_t>(typeByte);
+    }
+    return input;
+}
+
 QByteArray encodeSavedMessage(const SavedMessage& saved) {
     const OutgoingMessage& message = saved.message;
     QJsonObject object{{"version", kSavedMessageVersion},
@@ -104,6 +133,9 @@ QByteArray encodeSavedMessage(const SavedMessage& saved) {
     } else if (message.delivery == events::Delivery::Query) {
         object["serfName"] = message.name;
         object["timeoutSeconds"] = static_cast<int>(base::toSeconds(message.timeout));
+    }
+    if (saved.input) {
+        object["input"] = encodeSavedInput(*saved.input);
     }
     if (!saved.recipients.isEmpty()) {
         object["recipients"] = encodeRecipients(saved.recipients);
@@ -140,8 +172,13 @@ std::optional<SavedMessage> readSavedMessage(const QString& path) {
     if (const int seconds = object["timeoutSeconds"].toInt(); seconds > 0) {
         message.timeout = std::chrono::seconds(seconds);
     }
+    const std::optional<payload::PayloadSource> input =
+        decodeSavedInput(object["input"].toObject());
+    if (object.contains("input") && !input) {
+        return std::nullopt;
+    }
     return SavedMessage{name, message, decodeRecipients(object["recipients"].toArray()),
-                        decodeScope(object["cluster"].toObject())};
+                        decodeScope(object["cluster"].toObject()), input};
 }
 
 }  // namespace
@@ -212,8 +249,12 @@ QString SavedMessages::save(const SavedMessage& saved) const {
     };
     const bool storesNodeWithKey =
         !saved.recipients.isEmpty() && std::ranges::any_of(saved.scope.nodes, nameHasKey);
-    if (hasKey(saved.name) || storesNodeWithKey ||
-        std::ranges::any_of(saved.recipients, hasKey, &RecipientEntry::text)) {
+    const bool storesInputWithKey =
+        saved.input && (base::containsKnownKey(saved.input->text) ||
+                        payload::containsKnownKeyInFields(saved.input->sample));
+    const bool namesKey =
+        hasKey(saved.name) || std::ranges::any_of(saved.recipients, hasKey, &RecipientEntry::text);
+    if (namesKey || storesNodeWithKey || storesInputWithKey) {
         return tr("The message contains a gossip key.");
     }
     if (QString reason = checkMessage(saved.message); !reason.isEmpty()) {

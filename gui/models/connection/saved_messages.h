@@ -3,9 +3,11 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QStringList>
+#include <optional>
 #include <vector>
 
 #include "engine/monitor/recording/cluster_nodes.h"
+#include "engine/payload/payload_source.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/connection/recipient_entry.h"
 
@@ -32,6 +34,9 @@ struct SavedMessage {
     /// Valid only in `scope`. Empty for a gossiped message and in a file of version 0.7.0.
     QList<RecipientEntry> recipients{};
     RecipientScope scope{};
+    /// Set if the text has `now()`. The payload of `message` then has the time at which it was
+    /// saved.
+    std::optional<payload::PayloadSource> input{};
 };
 
 /// The messages that the user has saved under a name. Each is a private JSON file, and nothing is

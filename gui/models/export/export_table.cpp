@@ -21,6 +21,9 @@ QString formatTimeCell(const QVariant& cell) {
 }
 
 json::Value cellToJson(const QVariant& cell) {
+    if (cell.metaType() == QMetaType::fromType<json::Value>()) {
+        return cell.value<json::Value>();
+    }
     switch (cell.typeId()) {
         case QMetaType::UnknownType:
             return {};
@@ -76,6 +79,14 @@ QString escapeFormulas(QString text) {
 }
 
 QString cellToText(const QVariant& cell) {
+    if (cell.metaType() == QMetaType::fromType<json::Value>()) {
+        const auto value = cell.value<json::Value>();
+        if (value.type == json::Type::String) {
+            return escapeFormulas(TextFormat::escapeForDisplay(value.text));
+        }
+        return value.type == json::Type::Number ? formatJsonCell(cell)
+                                                : escapeFormulas(formatJsonCell(cell));
+    }
     switch (cell.typeId()) {
         case QMetaType::QString:
             return escapeFormulas(cell.toString());
@@ -128,6 +139,10 @@ QVariantList headerCells(const ExportTable& table) {
 }
 
 }  // namespace
+
+QVariant makeJsonCell(json::Value value) {
+    return value.type == json::Type::Null ? QVariant() : QVariant::fromValue(std::move(value));
+}
 
 QVariant makeTextCell(const QString& text) {
     return text.isEmpty() ? QVariant() : text;

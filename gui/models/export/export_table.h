@@ -11,6 +11,7 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/json/json.h"
 
 class QIODevice;
 
@@ -70,6 +71,8 @@ ExportTable makeExportTable(const QString& name, std::vector<ExportField<Row>> f
 
 /// Returns `text` as a cell, or an invalid cell if it is empty.
 QVariant makeTextCell(const QString& text);
+/// Returns a cell that keeps the digits of its numbers, or an invalid cell for a null value.
+QVariant makeJsonCell(json::Value value);
 /// Returns a UTC timestamp cell. The cell is invalid for nullopt and for the Unix epoch, which
 /// applications send for an unset time.
 QVariant makeTimeCell(std::optional<base::WallTime> time);

@@ -1,5 +1,6 @@
 #include "gui/models/export/node_export.h"
 
+#include "engine/monitor/events/payload_decoder.h"
 #include "engine/node/app_protocols/app_protocol.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_columns.h"
@@ -27,6 +28,8 @@ struct NodeExportRow {
     QStringList texts;
     /// Parsed from the metadata when the row is written.
     app_protocols::Tags tags = {};
+    /// One per added column, or none for a node without a current poll.
+    std::vector<FieldCell> stateCells = {};
 };
 
 using NodeField = ExportField<NodeExportRow>;
@@ -126,8 +129,28 @@ ExportTable exportNodes(const NodeTableModel& model, const QList<int>& rows) {
         const QVariant record = model.index(row, 0).data(NodeTableModel::RecordRole);
         nodes->push_back(makeNodeExportRow(*static_cast<const NodeRecord*>(record.value<void*>()),
                                            model.referenceTime()));
+        if (const auto* polled = model.stateColumns().find(NodeName(nodes->back().status.name()))) {
+            nodes->back().stateCells = polled->cells;
+        }
     }
-    return makeExportTable(QStringLiteral("nodes"), nodeFields(), rows.size(),
+    std::vector<NodeField> fields = nodeFields();
+    if (const payload::PayloadSchema schema{model.schema(), payload::PayloadRole::Meta};
+        schema.schema) {
+        fields.push_back({QStringLiteral("named"), [schema](const NodeExportRow& n) {
+                              const base::BytesView meta = nonTagMetadata(n);
+                              return meta.empty()
+                                         ? QVariant()
+                                         : makeJsonCell(events::makeNamedObject(meta, schema));
+                          }});
+    }
+    const std::vector<payload::FieldPath>& paths = model.stateColumns().paths();
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        fields.push_back(
+            {QLatin1String("field.") + formatFieldPath(paths[i]), [i](const NodeExportRow& n) {
+                 return n.stateCells.empty() ? QVariant() : exportFieldCell(n.stateCells[i]);
+             }});
+    }
+    return makeExportTable(QStringLiteral("nodes"), std::move(fields), rows.size(),
                            [nodes](qsizetype at) {
                                NodeExportRow node = (*nodes)[static_cast<std::size_t>(at)];
                                node.tags = app_protocols::readTags(node.status.identity()->meta());

@@ -31,14 +31,17 @@ std::optional<qsizetype> findOperator(const QString& term) {
 
 /// Returns the field's name with the operator that a user most likely wants.
 QString makeFieldCandidate(const FilterField& field) {
+    const QString name = QString::fromStdString(field.name);
     switch (field.type) {
         case FilterField::Text:
         case FilterField::Keyword:
-            return field.name + u':';
+            return name + u':';
         case FilterField::Percentage:
-            return field.name + u'<';
+            return name + u'<';
+        case FilterField::Path:
+            return QString::fromLatin1(filter::kPathPrefix.data(), std::ssize(filter::kPathPrefix));
         default:
-            return field.name + u'>';
+            return name + u'>';
     }
 }
 
@@ -58,16 +61,21 @@ FilterCompletion completeFilter(const QString& text, const FilterFields& fields)
     typed.remove(QLatin1Char('"'));
     QStringList candidates;
     for (const FilterField& field : fields) {
-        if (!comparison && field.name != u"tag.NAME") {
+        if (!comparison && field.name != "tag.NAME") {
             candidates << makeFieldCandidate(field);
-        } else if (field.name.compare(fieldName, Qt::CaseInsensitive) == 0) {
-            candidates << field.values;
+        } else if (QString::fromStdString(field.name).compare(fieldName, Qt::CaseInsensitive) ==
+                   0) {
+            for (const std::string& value : field.values) {
+                candidates << QString::fromStdString(value);
+            }
         }
     }
     for (const QString& candidate : candidates) {
         const bool matches = candidate.startsWith(typed, Qt::CaseInsensitive) && candidate != typed;
         if (matches && completion.candidates.size() < kMaxCandidates) {
-            completion.candidates << (comparison ? quoteFilterValue(candidate) : candidate);
+            completion.candidates << (comparison ? QString::fromStdString(filter::quoteFilterValue(
+                                                       candidate.toStdString()))
+                                                 : candidate);
         }
     }
     return completion;

@@ -25,12 +25,12 @@ QStringList stateKeywords() {
 }
 
 bool matchesNodeText(const FilterTerm& term, const NodeRecord& node) {
-    if (term.matchesText(node.name().escaped()) || term.matchesText(node.addressText())) {
+    if (matchesText(term, node.name().escaped()) || matchesText(term, node.addressText())) {
         return true;
     }
     const bool matchesState =
-        term.matchesText(stateText(node)) || term.matchesText(node.serfStatusText());
-    return matchesState || term.matchesText(node.pod) || term.matchesText(tagsText(node));
+        matchesText(term, stateText(node)) || matchesText(term, node.serfStatusText());
+    return matchesState || matchesText(term, node.pod) || matchesText(term, tagsText(node));
 }
 
 bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime now) {
@@ -39,37 +39,51 @@ bool matchesNode(const FilterTerm& term, const NodeRecord& node, base::WallTime 
     }
     switch (*term.field) {
         case NodeTableModel::StateColumn:
-            return term.matchesText(QLatin1String(memberStateName(node.state()))) ||
+            return matchesText(term, QLatin1String(memberStateName(node.state()))) ||
                    (node.state() == MemberState::Dead &&
-                    term.matchesText(QStringLiteral("failed")));
+                    matchesText(term, QStringLiteral("failed")));
         case NodeTableModel::SuspectedBy:
-            return term.matchesAny(escapeAll(node.suspecterNames()));
+            return matchesAny(term, escapeAll(node.suspecterNames()));
         case SerfStatusField:
-            return term.matchesText(node.serfStatusText());
+            return matchesText(term, node.serfStatusText());
         case MetaField:
-            return term.matchesText(TextFormat::metadata(node.meta(), 2000));
+            return matchesText(term, TextFormat::metadata(node.meta(), 2000, node.schema));
         case UnprefixedTagField:
         case TagField:
-            return term.matchesText(tagValueText(
-                node, term.token.field.mid(term.field == TagField ? 4 : 0), Qt::CaseInsensitive));
+            return matchesText(
+                term,
+                tagValueText(
+                    node,
+                    QString::fromStdString(term.token.field).mid(term.field == TagField ? 4 : 0),
+                    Qt::CaseInsensitive));
         default:
             break;
     }
     if (term.field == NodeTableModel::Agreement && !term.number) {
         return node.observerCount() > 0 &&
-               term.matchesText(QLatin1String(node.hasDisagreement() ? "partial" : "all"));
+               matchesText(term, QLatin1String(node.hasDisagreement() ? "partial" : "all"));
     }
     const NodeColumn& column = nodeColumn(*term.field);
     return column.number != nullptr ? term.matchesNumber(column.number(node, now))
-                                    : term.matchesText(column.text(node, now));
+                                    : matchesText(term, column.text(node, now));
+}
+
+std::vector<std::string> toCompletions(const QStringList& words) {
+    std::vector<std::string> completions;
+    for (const QString& word : words) {
+        completions.push_back(word.toStdString());
+    }
+    return completions;
 }
 
 /// Returns the fixed fields, and one for each tag that `text` names without a prefix.
 FilterFields collectFields(const QString& text, const TagLookup& hasTag) {
     FilterFields fields = NodeFilter::fields();
-    for (const FilterToken& token : tokenizeFilter(text, FieldSyntax::TagKeys).tokens) {
+    for (const filter::FilterToken& token :
+         filter::tokenizeFilter(text.toStdString(), FieldSyntax::TagKeys).tokens) {
         const bool isField = std::ranges::count(fields, token.field, &FilterField::name) > 0;
-        const bool isTag = hasTag && !token.field.isEmpty() && hasTag(token.field);
+        const bool isTag =
+            hasTag && !token.field.empty() && hasTag(QString::fromStdString(token.field));
         if (isTag && !isField) {
             fields.push_back({UnprefixedTagField, token.field});
         }
@@ -84,12 +98,14 @@ NodeFilter::NodeFilter(const QString& text, const TagLookup& hasTag)
 
 QString NodeFilter::findAmbiguousKey(const QString& text, const TagLookup& hasTag) {
     const FilterFields fixed = fields();
-    for (const FilterToken& token : tokenizeFilter(text, FieldSyntax::TagKeys).tokens) {
+    for (const filter::FilterToken& token :
+         filter::tokenizeFilter(text.toStdString(), FieldSyntax::TagKeys).tokens) {
         const auto field = std::ranges::find(fixed, token.field, &FilterField::name);
         const bool isOtherField = field != fixed.end() && field->id != UnprefixedTagField;
-        const bool isAmbiguous = isOtherField && hasTag && hasTag(token.field);
-        if (token.comparison == u"=" && isAmbiguous) {
-            return token.field;
+        const bool isAmbiguous =
+            isOtherField && hasTag && hasTag(QString::fromStdString(token.field));
+        if (token.comparison == "=" && isAmbiguous) {
+            return QString::fromStdString(token.field);
         }
     }
     return {};
@@ -109,21 +125,21 @@ FilterFields NodeFilter::fields(const FilterVocabulary& vocabulary) {
     for (const NodeColumn& column : nodeColumns()) {
         if (column.field != nullptr) {
             const bool isNumber = column.number != nullptr && column.fieldType == FilterField::Text;
-            all.push_back({column.column, QLatin1String(column.field),
+            all.push_back({column.column, column.field,
                            isNumber ? FilterField::Number : column.fieldType,
-                           values.value(column.column)});
+                           toCompletions(values.value(column.column))});
         }
     }
     constexpr auto kText = FilterField::Text;
-    const QString zone = QStringLiteral("zone");
-    all.insert(all.end(), {{NodeTableModel::Name, QStringLiteral("node"), kText, vocabulary.names},
-                           {SerfStatusField, QStringLiteral("status"), kText,
-                            words("alive leaving left failed")},
-                           {MetaField, QStringLiteral("meta")},
-                           {UnprefixedTagField, zone, kText, vocabulary.tags.value(zone)},
-                           {TagField, QStringLiteral("tag.NAME")}});
+    all.insert(all.end(),
+               {{NodeTableModel::Name, "node", kText, toCompletions(vocabulary.names)},
+                {SerfStatusField, "status", kText, {"alive", "leaving", "left", "failed"}},
+                {MetaField, "meta"},
+                {UnprefixedTagField, "zone", kText, toCompletions(vocabulary.tags.value("zone"))},
+                {TagField, "tag.NAME"}});
     for (auto tag = vocabulary.tags.begin(); tag != vocabulary.tags.end(); ++tag) {
-        all.push_back({TagField, QLatin1String("tag.") + tag.key(), kText, tag.value()});
+        all.push_back(
+            {TagField, "tag." + tag.key().toStdString(), kText, toCompletions(tag.value())});
     }
     return all;
 }

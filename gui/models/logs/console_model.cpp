@@ -16,6 +16,10 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinClockStepSeconds = 1;
+/// A slice of a search ends after this many bytes of payloads, to which each line adds its own
+/// share. Unlike a time, this limit gives the same slices on every host.
+constexpr std::size_t kSearchSliceBytes = 512 << 10;
+constexpr std::size_t kSearchBytesPerLine = 100;
 
 ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
     if (!row.entry()) {
@@ -74,17 +78,38 @@ base::Endpoint findAddress(const diagnosis::ClusterStatus* status, const std::st
 
 }  // namespace
 
+ConsoleModel::ConsoleModel(QObject* parent) : KeyedModel(parent) {
+    m_searchTimer.setSingleShot(true);
+    connect(&m_searchTimer, &QTimer::timeout, this, [this] {
+        search();
+        Q_EMIT searchProgressed();
+    });
+}
+
 int ConsoleModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
 }
 
 int ConsoleModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ConsoleRow::ColumnCount;
+    return parent.isValid() ? 0 : ConsoleRow::ColumnCount + static_cast<int>(m_paths.size());
 }
 
 QVariant ConsoleModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) {
         return {};
+    }
+    if (index.column() >= ConsoleRow::ColumnCount) {
+        const std::vector<FieldCell>& cells =
+            readCells(*m_rows[static_cast<std::size_t>(index.row())]);
+        const QString text =
+            cells.empty()
+                ? QString()
+                : formatFieldCell(
+                      cells[static_cast<std::size_t>(index.column() - ConsoleRow::ColumnCount)]);
+        if (role == Qt::DisplayRole || role == Qt::AccessibleTextRole) {
+            return text;
+        }
+        return role == Qt::ToolTipRole ? TextFormat::toolTip(text) : QVariant();
     }
     switch (role) {
         case Qt::DisplayRole:
@@ -102,6 +127,10 @@ QVariant ConsoleModel::headerData(int section, Qt::Orientation orientation, int 
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
+    if (section >= ConsoleRow::ColumnCount && section < columnCount()) {
+        return formatFieldPath(
+            m_paths[static_cast<std::size_t>(section - ConsoleRow::ColumnCount)]);
+    }
     return QStringList{tr("Time"), tr("Type"), tr("Node"), tr("Details"), tr("Result or source"),
                        tr("Call")}
         .value(section);
@@ -109,6 +138,16 @@ QVariant ConsoleModel::headerData(int section, Qt::Orientation orientation, int 
 
 events::MessageRef ConsoleModel::message(int row) const {
     return row >= 0 && row < rowCount() ? at(row).message() : nullptr;
+}
+
+events::MessageRef ConsoleModel::findMessage(events::MessageId id) const {
+    const auto line = m_messageLines.find(id);
+    return line == m_messageLines.end() ? nullptr : line->second->content.message();
+}
+
+int ConsoleModel::findMessageRow(events::MessageId id) const {
+    const auto line = m_messageLines.find(id);
+    return line == m_messageLines.end() ? -1 : findRow(*line->second);
 }
 
 QString ConsoleModel::nodeLabel(const std::string& node) const {
@@ -203,17 +242,17 @@ ExportTable ConsoleModel::exportRows(const QList<int>& rows) const {
     for (const int row : rows) {
         copies.push_back(at(row));
     }
-    return ConsoleRow::makeTable(std::move(copies));
+    return ConsoleRow::makeTable(std::move(copies), m_paths);
 }
 
 void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
     Lines added;
-    Lines updated;
+    std::vector<Line*> updated;
     const events::JournalHistory* history = nullptr;
     bool hasMessages = false;
     for (const events::FeedRecord& record : records) {
         if (record.as<events::JournalEntry>()) {
-            addEntry(record, added);
+            addEntry(record);
         } else if (record.as<events::MessageRecord>()) {
             storeMessage(record, added, updated);
             hasMessages = true;
@@ -228,12 +267,12 @@ void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
             }
         }
     }
-    showLines(added);
-    for (const Line* line : updated) {
-        updateRow(*line);
-    }
     if (history) {
         setHistory(*history);
+    }
+    search();
+    for (Line* line : updated) {
+        updateRow(*line);
     }
     announceMessages(added);
     discardOldest(m_entries, kMaxEntries, kMaxEntryBytes);
@@ -260,22 +299,22 @@ ConsoleModel::Line& ConsoleModel::append(Log& log, const events::FeedRecord& rec
     return log.lines.back();
 }
 
-void ConsoleModel::addEntry(const events::FeedRecord& record, Lines& added) {
+void ConsoleModel::addEntry(const events::FeedRecord& record) {
     const events::JournalEntry& entry = *record.as<events::JournalEntry>();
     Log& log = entry.isRoutine ? m_routine : m_entries;
-    added.push_back(&append(log, record, ConsoleRow(entry), events::estimateSize(record)));
+    append(log, record, ConsoleRow(entry), events::estimateSize(record));
     const auto joins = std::min<std::size_t>(entry.singleJoinCount(), kMaxRoutineEntries);
     for (std::size_t i = 0; i < joins; ++i) {
-        added.push_back(
-            &append(m_routine, record, ConsoleRow(entry.makeSingleJoin(i)), sizeof(Line)));
+        append(m_routine, record, ConsoleRow(entry.makeSingleJoin(i)), sizeof(Line));
     }
 }
 
-void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added, Lines& updated) {
+void ConsoleModel::storeMessage(const events::FeedRecord& record, Lines& added,
+                                std::vector<Line*>& updated) {
     const auto& latest = std::get<events::MessageRef>(record.value);
     Line*& line = m_messageLines[latest->id];
     if (line == nullptr) {
-        line = &append(m_messages, record, ConsoleRow(latest), latest->memoryUsage());
+        line = &append(m_messages, record, ConsoleRow(latest, m_schema), latest->memoryUsage());
         added.push_back(line);
         return;
     }
@@ -287,7 +326,12 @@ void ConsoleModel::replaceMessage(Line& line, const events::MessageRef& message)
     const std::size_t bytes = message->memoryUsage();
     m_messages.bytes = m_messages.bytes - line.bytes + bytes;
     line.bytes = bytes;
-    line.content = ConsoleRow(message);
+    if (!line.cells.empty() && message->payload->size() > line.content.message()->payload->size()) {
+        // The cells determine the place of the row.
+        hideLines({&line});
+        line.cells.clear();
+    }
+    line.content = ConsoleRow(message, m_schema);
 }
 
 void ConsoleModel::shortenOldPayloads() {
@@ -313,6 +357,16 @@ std::vector<events::MessageRef> ConsoleModel::listMessages() const {
     return messages;
 }
 
+std::vector<events::MessageRef> ConsoleModel::listShownMessages() const {
+    std::vector<events::MessageRef> messages;
+    for (const Line* line : m_rows) {
+        if (events::MessageRef shown = line->content.message()) {
+            messages.push_back(std::move(shown));
+        }
+    }
+    return messages;
+}
+
 std::vector<ConsoleRow> ConsoleModel::listLatestMessages(std::size_t count) const {
     std::vector<ConsoleRow> latest;
     for (const Line& line : std::views::reverse(m_messages.lines)) {
@@ -328,11 +382,13 @@ std::vector<ConsoleRow> ConsoleModel::listLatestMessages(std::size_t count) cons
 
 void ConsoleModel::setHistory(const events::JournalHistory& history) {
     rearrange([&] {
-        m_history.clear();
+        m_history = {};
         std::int64_t number = -std::ssize(*history.entries);
         for (const events::JournalEntry& entry : *history.entries) {
-            m_history.push_back(
-                {{0, base::toUnixMilliseconds(entry.time), number}, ConsoleRow(entry)});
+            m_history.lines.push_back(
+                {.position = {0, base::toUnixMilliseconds(entry.time), number},
+                 .content = ConsoleRow(entry),
+                 .match = m_filter.isEmpty() ? filter::Match::Yes : filter::Match::No});
             ++number;
         }
         rebuildRows();
@@ -349,9 +405,7 @@ void ConsoleModel::announceMessages(const Lines& added) {
         if (record->isUpdate && m_messages.discarded > 0) {
             continue;
         }
-        if (const int row = findRow(line->position); row >= 0) {
-            Q_EMIT sentMessageAdded(row);
-        }
+        Q_EMIT sentMessageAdded(record->id);
     }
 }
 
@@ -363,12 +417,15 @@ void ConsoleModel::discardOldest(Log& log, int maxLines, std::size_t maxBytes) {
         }
         oldest.push_back(&line);
         log.bytes -= line.bytes;
-        if (const events::MessageRef record = line.content.message()) {
+    }
+    log.discarded += oldest.size();
+    log.searched -= std::min(log.searched, oldest.size());
+    hideLines(oldest);
+    for (const Line* line : oldest) {
+        if (const events::MessageRef record = line->content.message()) {
             m_messageLines.erase(record->id);
         }
     }
-    log.discarded += oldest.size();
-    hideLines(oldest);
     log.lines.erase(log.lines.begin(), log.lines.begin() + std::ssize(oldest));
 }
 
@@ -378,7 +435,7 @@ void ConsoleModel::clear() {
     m_status.reset();
     m_domain = {};
     m_localName.reset();
-    m_history.clear();
+    m_history = {};
     m_entries = {};
     m_routine = {};
     m_messages = {};
@@ -389,9 +446,119 @@ void ConsoleModel::clear() {
 }
 
 FilterError ConsoleModel::setFilter(const QString& text) {
-    m_filter = Filter(text, ConsoleRow::filterFields());
-    rearrange([this] { rebuildRows(); });
+    m_filter = Filter(text, filter::messageFields());
+    restartSearch();
     return m_filter.error();
+}
+
+void ConsoleModel::setDecoding(payload::SchemaRef schema, std::vector<payload::FieldPath> columns) {
+    if (schema == m_schema && columns == m_paths) {
+        return;
+    }
+    const bool hasOtherColumns = columns != m_paths;
+    if (hasOtherColumns && !m_paths.empty()) {
+        m_requestedOrder = {};
+    }
+    rearrange([&] {
+        m_order = {};
+        m_schema = std::move(schema);
+        for (Line& line : m_messages.lines) {
+            line.content = ConsoleRow(line.content.message(), m_schema);
+            line.cells.clear();
+        }
+        rebuildRows();
+    });
+    if (hasOtherColumns) {
+        replaceColumns(std::move(columns));
+    }
+    restartSearch();
+}
+
+void ConsoleModel::replaceColumns(std::vector<payload::FieldPath> columns) {
+    if (!m_paths.empty()) {
+        beginRemoveColumns({}, ConsoleRow::ColumnCount, columnCount() - 1);
+        m_paths.clear();
+        endRemoveColumns();
+    }
+    if (!columns.empty()) {
+        beginInsertColumns({}, ConsoleRow::ColumnCount,
+                           ConsoleRow::ColumnCount + static_cast<int>(columns.size()) - 1);
+        m_paths = std::move(columns);
+        for (const Line& line : m_messages.lines) {
+            line.cells.clear();
+        }
+        endInsertColumns();
+    }
+}
+
+void ConsoleModel::sort(int column, Qt::SortOrder order) {
+    const bool isField = column >= ConsoleRow::ColumnCount && column < columnCount();
+    m_requestedOrder =
+        isField ? Order{static_cast<std::size_t>(column - ConsoleRow::ColumnCount), order}
+                : Order();
+    search();
+}
+
+bool ConsoleModel::isSearching() const {
+    return m_searchTimer.isActive();
+}
+
+void ConsoleModel::finishSearch() {
+    while (isSearching()) {
+        search();
+    }
+    Q_EMIT searchProgressed();
+}
+
+void ConsoleModel::restartSearch() {
+    for (Log* log : listLogs()) {
+        log->searched = 0;
+    }
+    search();
+    Q_EMIT searchProgressed();
+}
+
+void ConsoleModel::search() {
+    const bool readsContent = !m_filter.isEmpty() || !m_paths.empty();
+    std::size_t bytes = 0;
+    Lines shown;
+    Lines hidden;
+    for (Log* log : listLogs()) {
+        for (; log->searched < log->lines.size() && bytes < kSearchSliceBytes; ++log->searched) {
+            Line& line = log->lines[log->searched];
+            line.match = matchFilter(line.content);
+            readCells(line);
+            if (const bool hasRow = findRow(line) >= 0; hasRow != isShown(line)) {
+                (hasRow ? hidden : shown).push_back(&line);
+            }
+            if (readsContent) {
+                const events::MessageRef message = line.content.message();
+                bytes += kSearchBytesPerLine + (message ? message->payload->size() : 0);
+            }
+        }
+    }
+    if (bytes >= kSearchSliceBytes) {
+        m_searchTimer.start();
+    } else {
+        m_searchTimer.stop();
+    }
+    hideLines(std::move(hidden));
+    showLines(std::move(shown));
+    if (!isSearching() && m_order != m_requestedOrder) {
+        rearrange([this] {
+            m_order = m_requestedOrder;
+            rebuildRows();
+        });
+    }
+}
+
+int ConsoleModel::countUnsearchedMessages() const {
+    if (m_filter.isEmpty() || m_hiddenGroups.contains(Messages)) {
+        return 0;
+    }
+    return static_cast<int>(std::ranges::count_if(m_messages.lines, [this](const Line& line) {
+        return line.match == filter::Match::Unknown && m_range.contains(line.content.time());
+    }));
 }
 
 void ConsoleModel::setGroupVisible(Group group, bool isVisible) {
@@ -411,18 +578,47 @@ void ConsoleModel::setRange(const recording::TimeRange& range) {
 }
 
 int ConsoleModel::totalCount() const {
-    return static_cast<int>(m_history.size() + m_entries.lines.size() + m_routine.lines.size() +
-                            m_messages.lines.size());
+    return static_cast<int>(m_history.lines.size() + m_entries.lines.size() +
+                            m_routine.lines.size() + m_messages.lines.size());
 }
 
 /// Lets the user search for the address that replaces a generated name.
 bool ConsoleModel::matchesAddress(const ConsoleRow& row, const FilterTerm& term) const {
     // Looking up the label of every row would slow down other searches.
-    if (!term.token.value.contains(u'.') && !term.token.value.contains(u':')) {
+    if (!term.token.value.contains('.') && !term.token.value.contains(':')) {
         return false;
     }
-    return term.field.value_or(ConsoleRow::Node) == ConsoleRow::Node &&
-           term.matchesText(describeSubject(row));
+    return term.field.value_or(filter::NodeField) == filter::NodeField &&
+           matchesText(term, describeSubject(row));
+}
+
+filter::Match ConsoleModel::matchFilter(const ConsoleRow& row) const {
+    if (m_filter.isEmpty()) {
+        return filter::Match::Yes;
+    }
+    std::optional<filter::MessageMatcher> matcher;
+    if (!row.entry()) {
+        matcher.emplace(row.makeMatcher());
+    }
+    return m_filter.evaluate([&](const FilterTerm& term) {
+        if (row.matchesTime(term) || matchesAddress(row, term)) {
+            return filter::Match::Yes;
+        }
+        if (matcher) {
+            return matcher->match(term);
+        }
+        return row.matchesEntry(term) ? filter::Match::Yes : filter::Match::No;
+    });
+}
+
+const std::vector<FieldCell>& ConsoleModel::readCells(const Line& line) const {
+    if (!line.content.entry() && line.cells.empty() && !m_paths.empty()) {
+        filter::MessageMatcher matcher = line.content.makeMatcher();
+        for (const payload::FieldPath& path : m_paths) {
+            line.cells.push_back(matcher.readField(path));
+        }
+    }
+    return line.cells;
 }
 
 bool ConsoleModel::isShown(const Line& line) const {
@@ -430,85 +626,107 @@ bool ConsoleModel::isShown(const Line& line) const {
     if (!isUrgentRow(row) && m_hiddenGroups.contains(findConsoleGroup(row))) {
         return false;
     }
-    return m_range.contains(row.time()) && m_filter.matches([&](const FilterTerm& term) {
-        return row.matches(term) || matchesAddress(row, term);
-    });
+    return line.match == filter::Match::Yes && m_range.contains(row.time());
 }
 
-int ConsoleModel::lowerBound(const Position& position) const {
-    return static_cast<int>(std::ranges::lower_bound(m_rows, position, {}, &Line::position) -
-                            m_rows.begin());
+bool ConsoleModel::isBefore(const Line* a, const Line* b) const {
+    if (m_order.field) {
+        static const FieldCell kNoCell;
+        const auto findCell = [this](const Line* line) -> const FieldCell& {
+            return line->content.entry() ? kNoCell : readCells(*line)[*m_order.field];
+        };
+        if (const auto order = compareFieldCells(findCell(a), findCell(b), m_order.direction);
+            order != 0) {
+            return order < 0;
+        }
+    }
+    return a->position < b->position;
 }
 
-int ConsoleModel::findRow(const Position& position) const {
-    const int row = lowerBound(position);
-    return row < rowCount() && m_rows[static_cast<std::size_t>(row)]->position == position ? row
-                                                                                           : -1;
+int ConsoleModel::lowerBound(const Line& line) const {
+    return static_cast<int>(std::ranges::lower_bound(m_rows, &line, lineOrder()) - m_rows.begin());
+}
+
+int ConsoleModel::findRow(const Line& line) const {
+    const int row = lowerBound(line);
+    return row < rowCount() && m_rows[static_cast<std::size_t>(row)]->position == line.position
+               ? row
+               : -1;
 }
 
 void ConsoleModel::showLines(Lines lines) {
-    std::erase_if(lines, [this](const Line* line) { return !isShown(*line); });
     if (lines.empty()) {
         return;
     }
-    std::ranges::sort(lines, {}, &Line::position);
-    const int first = lowerBound(lines.front()->position);
-    if (first == lowerBound(lines.back()->position)) {
+    std::ranges::sort(lines, lineOrder());
+    const int first = lowerBound(*lines.front());
+    if (first == lowerBound(*lines.back())) {
         beginInsertRows({}, first, first + static_cast<int>(lines.size()) - 1);
         m_rows.insert(m_rows.begin() + first, lines.begin(), lines.end());
         endInsertRows();
         return;
     }
     rearrange([&] {
-        m_rows.insert(m_rows.end(), lines.begin(), lines.end());
-        std::ranges::sort(m_rows.begin() + first, m_rows.end(), {}, &Line::position);
+        const auto added = m_rows.insert(m_rows.end(), lines.begin(), lines.end());
+        std::inplace_merge(m_rows.begin() + first, added, m_rows.end(), lineOrder());
     });
 }
 
 void ConsoleModel::hideLines(Lines lines) {
-    std::erase_if(lines, [this](const Line* line) { return findRow(line->position) < 0; });
+    std::erase_if(lines, [this](const Line* line) { return findRow(*line) < 0; });
     if (lines.empty()) {
         return;
     }
-    std::ranges::sort(lines, {}, &Line::position);
+    std::ranges::sort(lines, lineOrder());
     rearrange([&] {
-        const auto begin = m_rows.begin() + findRow(lines.front()->position);
-        const auto end = m_rows.begin() + findRow(lines.back()->position) + 1;
-        const auto isHidden = [&lines](const Line* line) {
-            return std::ranges::binary_search(lines, line->position, {}, &Line::position);
+        const auto begin = m_rows.begin() + findRow(*lines.front());
+        const auto end = m_rows.begin() + findRow(*lines.back()) + 1;
+        const auto isHidden = [&](const Line* line) {
+            return std::ranges::binary_search(lines, line, lineOrder());
         };
         m_rows.erase(std::remove_if(begin, end, isHidden), end);
     });
 }
 
-void ConsoleModel::updateRow(const Line& line) {
-    const int row = findRow(line.position);
-    if (row < 0) {
-        showLines({&line});
-    } else if (isShown(line)) {
-        Q_EMIT dataChanged(index(row, 0), index(row, ConsoleRow::ColumnCount - 1));
-    } else {
+void ConsoleModel::updateRow(Line& line) {
+    line.match = matchFilter(line.content);
+    const int row = findRow(line);
+    if (!isShown(line)) {
         hideLines({&line});
+    } else if (row < 0) {
+        showLines({&line});
+    } else {
+        Q_EMIT dataChanged(index(row, 0), index(row, columnCount() - 1));
     }
 }
 
 void ConsoleModel::rebuildRows() {
     Lines shown;
-    for (const auto* lines : {&m_history, &m_entries.lines, &m_routine.lines, &m_messages.lines}) {
-        for (const Line& line : *lines) {
+    for (const Log* log : listLogs()) {
+        for (const Line& line : log->lines) {
             if (isShown(line)) {
                 shown.push_back(&line);
             }
         }
     }
-    std::ranges::sort(shown, {}, &Line::position);
+    std::ranges::sort(shown, lineOrder());
     m_rows.assign(shown.begin(), shown.end());
 }
 
 void ConsoleModel::rearrange(const std::function<void()>& change) {
+    // A change can destroy the line of an entry, whose place depends only on its position.
+    using Key = std::pair<Position, const Line*>;
+    Line entry{{}, ConsoleRow(events::JournalEntry())};
     changeRows(
-        change, [this](int row) { return m_rows[static_cast<std::size_t>(row)]->position; },
-        [this](const Position& position) { return findRow(position); });
+        change,
+        [this](int row) {
+            const Line* line = m_rows[static_cast<std::size_t>(row)];
+            return Key(line->position, line->content.entry() ? nullptr : line);
+        },
+        [&](const Key& key) {
+            entry.position = key.first;
+            return findRow(key.second != nullptr ? *key.second : entry);
+        });
 }
 
 }  // namespace swimscope::gui

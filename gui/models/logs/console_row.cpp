@@ -2,55 +2,20 @@
 
 #include <utility>
 
-#include "engine/monitor/events/traffic_summary.h"
-#include "engine/payload/payload.h"
+#include "engine/monitor/events/payload_decoder.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"
+#include "gui/models/payload/field_cell.h"
 
 namespace swimscope::gui {
 namespace {
 
 constexpr std::size_t kMessagePreviewChars = 200;
 
-/// Returns an empty string if the payload is not structured. The limit covers a UDP packet.
-QString decodeFieldsForSearch(base::BytesView payload) {
-    constexpr std::size_t kMaxSearchedBytes = 2048;
-    if (payload.size() > kMaxSearchedBytes) {
-        return {};
-    }
-    const payload::DecodedPayload decoded = payload::decodePayloadTree(payload);
-    return decoded.isStructured()
-               ? QString::fromStdString(json::write(decoded.value).substr(0, kMaxSearchedBytes))
-               : QString();
-}
-
-/// Returns the name, the address and the IP address of the first sender, as far as they are known.
-QStringList nameMessageSender(const events::MessageRecord& message) {
-    if (message.origin().empty()) {
-        return {};
-    }
-    QStringList names{TextFormat::escapeName(message.origin())};
-    if (!message.senders.empty()) {
-        const base::Endpoint& address = message.senders.front().address;
-        names << QString::fromStdString(address.toString())
-              << QString::fromStdString(address.ip.toString());
-    }
-    return names;
-}
-
-/// Returns the addressees, or else the nodes to which a copy was sent.
-QStringList nameMessageRecipients(const events::MessageRecord& message) {
-    if (!message.addressees.empty()) {
-        return TextFormat::escapeNames(message.addressees);
-    }
-    QStringList names;
-    for (const events::RecipientResult& result : message.recipients) {
-        if (result.status() >= events::RecipientStatus::Sent) {
-            names << TextFormat::escapeName(result.node);
-        }
-    }
-    return names;
+/// Returns an empty string if the sender is unknown.
+QString nameFirstSender(const events::MessageRecord& message) {
+    return TextFormat::escapeName(message.origin());
 }
 
 QString formatMessageNode(const events::MessageRecord& message) {
@@ -67,32 +32,24 @@ QString formatMessageNode(const events::MessageRecord& message) {
     if (message.delivery == events::Delivery::UserEvent && !hasSpread(message)) {
         return TextFormat::placeholder();
     }
-    return nameMessageSender(message).value(0, TextFormat::placeholder());
+    return message.origin().empty() ? TextFormat::placeholder() : nameFirstSender(message);
 }
 
-/// Returns nothing unless the capture shows to how many nodes the message was sent.
-QStringList nameMessageReach(const events::MessageRecord& message) {
-    const events::RecipientCounts& counts = message.counts;
-    const auto share =
-        QString::fromStdString(events::SentShare{counts.sent, counts.total()}.toString());
-    if (message.reach == events::MessageReach::SomeNodes) {
-        return {QStringLiteral("some"), share};
-    }
-    const bool isPeerGossip =
-        !message.isOutgoing() && message.delivery != events::Delivery::Reliable;
-    if (isPeerGossip && counts.sent > 0 && counts.sent == counts.total()) {
-        return {QStringLiteral("all"), share};
-    }
-    return {};
-}
-
-QString previewRowMessage(const events::MessageRecord& message) {
-    const QString preview = translatePhrase(events::previewMessage(message, kMessagePreviewChars));
+QString previewRowMessage(const events::MessageRecord& message, const payload::SchemaRef& schema) {
+    const QString preview =
+        translatePhrase(events::previewMessage(message, kMessagePreviewChars, schema));
     if (message.payload->empty() && message.omitted > 0) {
         return ConsoleRow::tr("%1 Select “Store message payloads” in History settings.")
             .arg(preview);
     }
     return preview;
+}
+
+QString describeRowResult(const events::MessageRecord& message, const payload::SchemaRef& schema) {
+    QStringList parts{translatePhrase(events::describeUnfitType(message, schema)),
+                      translatePhrase(events::formatMessageResult(message))};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
 }
 
 base::Phrase labelSummarizedKind(swim::State state) {
@@ -116,19 +73,26 @@ QVariantHash makeEntryCells(const ConsoleRow& row) {
             {"count", entry.count > 1 ? QVariant(static_cast<qint64>(entry.count)) : QVariant()}};
 }
 
-QVariantHash makeMessageCells(const events::MessageRecord& message) {
+QVariantHash makeMessageCells(const events::MessageRecord& message,
+                              const payload::SchemaRef& schema) {
+    QStringList recipients;
+    for (const std::string& name : filter::nameMessageRecipients(message)) {
+        recipients << QString::fromStdString(name);
+    }
     const events::MessageHeader& header = *message.header;
     const auto omitted = static_cast<qint64>(message.omitted);
     return {{"kind", makeTextCell(TextFormat::escapeName(header.format.empty() ? header.name
                                                                                : header.format))},
             {"text", makePrintableCell(*message.payload)},
             {"direction", events::messageDirectionName(message.direction)},
-            {"from", makeTextCell(nameMessageSender(message).value(0))},
-            {"to", makeTextCell(nameMessageRecipients(message).join(u' '))},
+            {"from", makeTextCell(nameFirstSender(message))},
+            {"to", makeTextCell(recipients.join(u' '))},
             {"via", events::deliveryName(message.delivery)},
             {"bytes", static_cast<qint64>(message.size())},
             {"result", makeTextCell(englishText(events::formatMessageResult(message)))},
             {"hex", makeHexCell(*message.payload)},
+            {"decoded", makeJsonCell(events::makeDecodedObject(message))},
+            {"named", makeJsonCell(events::makeNamedObject(message, schema))},
             {"omitted", omitted > 0 ? QVariant(omitted) : QVariant()},
             {"unknown", makeTextCell(escapeAll(listUnknownRecipients(message)).join(u' '))}};
 }
@@ -187,9 +151,9 @@ QString ConsoleRow::formatMessage(const events::MessageRecord& shown, int column
         case Node:
             return formatMessageNode(shown);
         case Detail:
-            return previewRowMessage(shown);
+            return previewRowMessage(shown, m_schema);
         case Note:
-            return translatePhrase(events::formatMessageResult(shown));
+            return describeRowResult(shown, m_schema);
         case Call:
             return QLatin1String(events::messageCallbackName(shown));
         default:
@@ -197,86 +161,47 @@ QString ConsoleRow::formatMessage(const events::MessageRecord& shown, int column
     }
 }
 
-FilterFields ConsoleRow::filterFields() {
-    return {{Kind, QStringLiteral("type")},
-            {Node, QStringLiteral("node")},
-            {Detail, QStringLiteral("details")},
-            {Note, QStringLiteral("source")},
-            {Call, QStringLiteral("call")},
-            {FromField, QStringLiteral("from")},
-            {ToField, QStringLiteral("to")},
-            {DirectionField,
-             QStringLiteral("dir"),
-             FilterField::Keyword,
-             {QStringLiteral("in"), QStringLiteral("out"), QStringLiteral("peers")}},
-            {ReachField,
-             QStringLiteral("reach"),
-             FilterField::Text,
-             {QStringLiteral("all"), QStringLiteral("some")}},
-            {TrafficKindField, QStringLiteral("kind")}};
+filter::MessageMatcher ConsoleRow::makeMatcher() const {
+    const auto translate = [](const base::Phrase& text) {
+        return translatePhrase(text).toStdString();
+    };
+    return {*message(), m_schema, translate, &m_searchText};
 }
 
-QStringList ConsoleRow::listFieldValues(int field) const {
-    if (entry()) {
-        if (field >= FromField) {
-            return {};
-        }
-        if (field == Note && !entry()->peer.ip.empty()) {
-            return {text(Note), QString::fromStdString(entry()->peer.toString())};
-        }
-        if (field == Kind && entry()->kind == events::JournalKind::Summary && entry()->state) {
-            // A search for the deaths also finds their summaries.
-            return {text(Kind), translatePhrase(labelSummarizedKind(*entry()->state))};
-        }
-        return field == Node ? escapeAll(nodes()) : QStringList{text(field)};
-    }
-    const events::MessageRef shown = message();
+QStringList ConsoleRow::listEntryValues(int field) const {
     switch (field) {
-        case Node: {
-            // A broadcast would match nearly every node.
-            const QStringList recipients = nameMessageRecipients(*shown);
-            const bool isGossip = shown->addressees.empty() && recipients.size() > 1;
-            return nameMessageSender(*shown) + (isGossip ? QStringList() : recipients);
-        }
-        case Note:
-        case FromField:
-            return nameMessageSender(*shown);
-        case ToField:
-            return nameMessageRecipients(*shown);
-        case DirectionField:
-            return {QLatin1String(events::messageDirectionName(shown->direction))};
-        case ReachField:
-            return nameMessageReach(*shown);
-        case TrafficKindField:
-            if (!m_trafficKind) {
-                m_trafficKind = QString::fromStdString(events::classifyMessage(*shown).id);
+        case filter::TypeField:
+            // A search for the deaths also finds their summaries.
+            if (entry()->kind == events::JournalKind::Summary && entry()->state) {
+                return {text(Kind), translatePhrase(labelSummarizedKind(*entry()->state))};
             }
-            return {*m_trafficKind};
+            return {text(Kind)};
+        case filter::NodeField:
+            return escapeAll(nodes());
+        case filter::DetailsField:
+            return {text(Detail)};
+        case filter::SourceField:
+            if (!entry()->peer.ip.empty()) {
+                return {text(Note), QString::fromStdString(entry()->peer.toString())};
+            }
+            return {text(Note)};
+        case filter::CallField:
+            return {text(Call)};
         default:
-            return {text(field)};
+            return {};
     }
 }
 
-bool ConsoleRow::matches(const FilterTerm& term) const {
+bool ConsoleRow::matchesEntry(const FilterTerm& term) const {
     if (term.field) {
-        return term.matchesAny(listFieldValues(*term.field));
+        return matchesAny(term, listEntryValues(*term.field));
     }
-    for (const int column : {Node, Kind, Detail, Note, Call, Time}) {
-        if (term.matchesText(text(column))) {
-            return true;
-        }
-    }
-    if (entry()) {
-        return !entry()->peer.ip.empty() && term.matchesAny(listFieldValues(Note));
-    }
-    const base::Bytes& payload = *message()->payload;
-    if (base::asText(payload).contains(term.token.value.toStdString())) {
-        return true;
-    }
-    if (!m_decodedPayload) {
-        m_decodedPayload = decodeFieldsForSearch(payload);
-    }
-    return !m_decodedPayload->isEmpty() && term.matchesText(*m_decodedPayload);
+    return matchesAny(term, {text(Node), text(Kind), text(Detail), text(Call)}) ||
+           matchesAny(term, listEntryValues(filter::SourceField));
+}
+
+bool ConsoleRow::matchesTime(const FilterTerm& term) const {
+    return !term.field && term.token.value.contains(':') && matchesText(term, text(Time));
 }
 
 QString ConsoleRow::makeCellTerm(int column) const {
@@ -288,22 +213,35 @@ QString ConsoleRow::makeCellTerm(int column) const {
     if (value.isEmpty() || value == TextFormat::placeholder()) {
         return {};
     }
-    for (const FilterField& field : filterFields()) {
-        if (entry() && field.id == column) {
-            return makeFilterTerm(field.name, QStringLiteral(":"), value);
-        }
+    static const QHash<int, QString> kFieldNames{
+        {Kind, "type"}, {Node, "node"}, {Detail, "details"}, {Note, "source"}, {Call, "call"}};
+    if (entry() && kFieldNames.contains(column)) {
+        return makeFilterTerm(kFieldNames[column], QStringLiteral(":"), value);
     }
     return makeFilterTerm({}, {}, value);
 }
 
-ExportTable ConsoleRow::makeTable(std::vector<ConsoleRow> rows) {
-    const QStringList fields{"at",     "severity", "kind",   "node",      "state",   "text",
-                             "source", "call",     "count",  "direction", "from",    "to",
-                             "via",    "bytes",    "result", "hex",       "omitted", "unknown"};
+ExportTable ConsoleRow::makeTable(std::vector<ConsoleRow> rows,
+                                  const std::vector<payload::FieldPath>& paths) {
+    QStringList fields{"at",     "severity", "kind",      "node",    "state",   "text", "source",
+                       "call",   "count",    "direction", "from",    "to",      "via",  "bytes",
+                       "result", "hex",      "omitted",   "unknown", "decoded", "named"};
+    const qsizetype firstPath = fields.size();
+    for (const payload::FieldPath& path : paths) {
+        fields << QLatin1String("field.") + formatFieldPath(path);
+    }
     const auto shared = std::make_shared<const std::vector<ConsoleRow>>(std::move(rows));
-    const auto makeCells = [fields, shared](qsizetype index) {
+    const auto makeCells = [fields, firstPath, paths, shared](qsizetype index) {
         const ConsoleRow& row = (*shared)[static_cast<std::size_t>(index)];
-        QVariantHash values = row.entry() ? makeEntryCells(row) : makeMessageCells(*row.message());
+        QVariantHash values =
+            row.entry() ? makeEntryCells(row) : makeMessageCells(*row.message(), row.m_schema);
+        if (row.message()) {
+            filter::MessageMatcher matcher = row.makeMatcher();
+            for (qsizetype i = firstPath; i < fields.size(); ++i) {
+                values[fields[i]] = exportFieldCell(
+                    matcher.readField(paths[static_cast<std::size_t>(i - firstPath)]));
+            }
+        }
         values["at"] = makeTimeCell(row.time());
         values["call"] = makeTextCell(row.text(Call));
         QVariantList cells;

@@ -8,6 +8,7 @@
 
 #include "engine/monitor/events/journal_entry.h"
 #include "engine/monitor/events/message_record.h"
+#include "engine/monitor/filter/message_filter.h"
 #include "gui/models/common/node_name.h"
 #include "gui/models/export/export_table.h"
 #include "gui/models/filter/filter.h"
@@ -24,7 +25,8 @@ public:
     enum Column { Time, Kind, Node, Detail, Note, Call, ColumnCount };
 
     explicit ConsoleRow(events::JournalEntry entry) : m_value(std::move(entry)) {}
-    explicit ConsoleRow(events::MessageRef message) : m_value(std::move(message)) {}
+    explicit ConsoleRow(events::MessageRef message, payload::SchemaRef schema = {})
+        : m_value(std::move(message)), m_schema(std::move(schema)) {}
 
     /// Exactly one of these is not null.
     const events::JournalEntry* entry() const {
@@ -38,28 +40,29 @@ public:
     /// Returns the translated and escaped text of a cell.
     QString text(int column) const;
 
-    static FilterFields filterFields();
-    /// Free text is searched in all columns and in the payload.
-    bool matches(const FilterTerm& term) const;
+    /// The row must have a message, and must outlive the result.
+    filter::MessageMatcher makeMatcher() const;
+    /// The row must have an entry. Free text is searched in all columns except the time.
+    bool matchesEntry(const FilterTerm& term) const;
+    /// Returns true for free text such as "18:55" that the time contains.
+    bool matchesTime(const FilterTerm& term) const;
     /// Returns a filter term that matches rows similar to a cell, or an empty string.
     QString makeCellTerm(int column) const;
 
-    static ExportTable makeTable(std::vector<ConsoleRow> rows);
+    static ExportTable makeTable(std::vector<ConsoleRow> rows,
+                                 const std::vector<payload::FieldPath>& paths = {});
 
 private:
-    /// The filter fields that only messages have.
-    enum Field { FromField = ColumnCount, ToField, DirectionField, ReachField, TrafficKindField };
-
     QString formatEntry(const events::JournalEntry& shown, int column) const;
     QString formatMessage(const events::MessageRecord& shown, int column) const;
-    QStringList listFieldValues(int field) const;
+    QStringList listEntryValues(int field) const;
 
     std::variant<events::JournalEntry, events::MessageRef> m_value;
+    payload::SchemaRef m_schema;
     /// Filled on demand, because each keystroke in the filter reads the cells of all rows.
     mutable std::array<QString, ColumnCount> m_texts;
-    /// The start of the payload with its fields decoded. Set by the first search.
-    mutable std::optional<QString> m_decodedPayload;
-    mutable std::optional<QString> m_trafficKind;
+    /// See filter::MessageMatcher.
+    mutable std::string m_searchText;
 };
 
 /// Returns the origin of a peer's message if that is the name of a node.

@@ -59,11 +59,12 @@ struct PacketEnd {
         return name ? name->escaped() : addressText();
     }
     bool matches(const FilterTerm& term) const {
-        return isOwn() ? term.matchesAny({text(), QStringLiteral("Swimscope")}) : matchesPeer(term);
+        return isOwn() ? matchesAny(term, {text(), QStringLiteral("Swimscope")})
+                       : matchesPeer(term);
     }
     bool matchesPeer(const FilterTerm& term) const {
-        return !isOwn() && term.matchesAny({text(), addressText(),
-                                            QString::fromStdString(address.ip.toString())});
+        return !isOwn() && matchesAny(term, {text(), addressText(),
+                                             QString::fromStdString(address.ip.toString())});
     }
 
     const base::Endpoint& address;
@@ -107,7 +108,8 @@ QString previewProductMessage(base::BytesView payload, std::string_view productI
            TextFormat::preview(base::asBytes(fields), kRowPreviewChars);
 }
 
-QString formatPacketSummary(const LoggedPacket& logged, std::string_view productId) {
+QString formatPacketSummary(const LoggedPacket& logged, std::string_view productId,
+                            const payload::SchemaRef& schema) {
     std::vector<base::BytesView> payloads = capture::listUserPayloads(logged.packet);
     payloads.resize(std::min(payloads.size(), kMaxRowMessages));
     QStringList parts;
@@ -116,13 +118,15 @@ QString formatPacketSummary(const LoggedPacket& logged, std::string_view product
     }
     parts.removeAll(QString());
     if (parts.isEmpty()) {
-        return translatePhrase(capture::summarize(logged.packet, /*previewsPayloads=*/true).text);
+        return translatePhrase(
+            capture::summarize(logged.packet, /*previewsPayloads=*/true, schema).text);
     }
     parts.prepend(translatePhrase(logged.summary.text));
     return parts.join(QStringLiteral(" · "));
 }
 
-QString formatPacketCell(const LoggedPacket& logged, int column, std::string_view productId = {}) {
+QString formatPacketCell(const LoggedPacket& logged, int column, std::string_view productId = {},
+                         const payload::SchemaRef& schema = {}) {
     const capture::Packet& packet = logged.packet;
     switch (column) {
         case PacketLogModel::Time:
@@ -136,7 +140,7 @@ QString formatPacketCell(const LoggedPacket& logged, int column, std::string_vie
         case PacketLogModel::Bytes:
             return TextFormat::number(static_cast<qint64>(packet.size()));
         default:
-            return formatPacketSummary(logged, productId);
+            return formatPacketSummary(logged, productId, schema);
     }
 }
 
@@ -162,9 +166,10 @@ QString makePacketTerm(const LoggedPacket& logged, int column) {
 
 /// Searches the raw bytes, which contain all strings, and then the decoded user messages. Decoding
 /// every ack and member list too would delay each keystroke.
-bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
+bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term,
+                     const payload::SchemaRef& schema) {
     const auto matchesBytes = [&term](base::BytesView bytes) {
-        return term.matchesText(QString::fromUtf8(toByteArray(bytes)));
+        return term.matchesText(base::asText(bytes));
     };
     if (capture::hasContent(packet, matchesBytes)) {
         return true;
@@ -173,24 +178,26 @@ bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term) {
     for (const base::BytesView payload : capture::listUserPayloads(packet)) {
         total += payload.size();
         if (total <= kMaxSearchDecodedBytes &&
-            term.matchesText(
-                translatePhrase(payload::previewPayloadTree(payload, kSearchedPayloadChars)))) {
+            matchesText(term, translatePhrase(payload::previewPayloadTree(
+                                  payload, kSearchedPayloadChars, {schema})))) {
             return true;
         }
     }
     return false;
 }
 
-bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term) {
+bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term,
+                     const payload::SchemaRef& schema) {
     return matchesEitherPeer(logged, term) ||
-           term.matchesText(translatePhrase(logged.summary.text)) ||
-           matchesPayloads(logged.packet, term);
+           matchesText(term, translatePhrase(logged.summary.text)) ||
+           matchesPayloads(logged.packet, term, schema);
 }
 
-bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
+bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term,
+                   const payload::SchemaRef& schema) {
     const capture::Packet& packet = logged.packet;
     if (!term.field) {
-        return matchesFreeText(logged, term);
+        return matchesFreeText(logged, term, schema);
     }
     switch (*term.field) {
         case PacketLogModel::From:
@@ -199,19 +206,19 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term) {
         case PeerField:
             return matchesEitherPeer(logged, term);
         case DirectionField:
-            return term.matchesText(directionName(packet));
+            return matchesText(term, directionName(packet));
         case PacketLogModel::Transport:
-            return term.matchesText(transportName(packet));
+            return matchesText(term, transportName(packet));
         case PacketLogModel::Bytes:
             return term.matchesNumber(static_cast<double>(packet.size()));
         case TypeField:
-            return term.matchesAny(toStringList(logged.summary.types));
+            return matchesAny(term, toStringList(logged.summary.types));
         case MentionedNodeField:
-            return term.matchesAny(TextFormat::escapeNames(logged.summary.nodes));
+            return matchesAny(term, TextFormat::escapeNames(logged.summary.nodes));
         case SeqNoField:
             return logged.summary.probe && term.matchesNumber(logged.summary.probe->seqNo);
         default:
-            return matchesFreeText(logged, term);
+            return matchesFreeText(logged, term, schema);
     }
 }
 
@@ -262,13 +269,14 @@ QVariant PacketLogModel::data(const QModelIndex& index, int role) const {
     const std::string productId(m_status ? m_status->productId : "");
     switch (role) {
         case Qt::DisplayRole:
-            return formatPacketCell(logged, index.column(), productId);
+            return formatPacketCell(logged, index.column(), productId, m_schema);
         case Qt::ToolTipRole:
             if (index.column() == From || index.column() == To) {
                 const PacketEnd end = packetEnd(logged, index.column());
                 return TextFormat::toolTip(end.isOwn() ? end.text() : end.addressText());
             }
-            return TextFormat::toolTip(formatPacketCell(logged, index.column(), productId));
+            return TextFormat::toolTip(
+                formatPacketCell(logged, index.column(), productId, m_schema));
         case Qt::AccessibleDescriptionRole:
             return logged.packet.isMeasurement ? tr("measurement") : QString();
         case FilterRole:
@@ -288,7 +296,7 @@ QVariant PacketLogModel::headerData(int section, Qt::Orientation orientation, in
 }
 
 capture::Field PacketLogModel::describe(int row) const {
-    return capture::describe(packet(row).packet, m_status ? m_status->productId : "");
+    return capture::describe(packet(row).packet, m_status ? m_status->productId : "", m_schema);
 }
 
 const LoggedPacket* PacketLogModel::findCounterpart(int row) const {
@@ -496,22 +504,21 @@ std::optional<base::WallTime> PacketLogModel::messageTime() const {
 }
 
 FilterFields PacketLogModel::filterFields() {
-    return {{TypeField, QStringLiteral("type"), FilterField::Keyword,
-             toStringList(capture::listMessageTypes())},
-            {From, QStringLiteral("from")},
-            {To, QStringLiteral("to")},
-            {PeerField, QStringLiteral("peer")},
-            {MentionedNodeField, QStringLiteral("node")},
-            {DirectionField,
-             QStringLiteral("dir"),
-             FilterField::Keyword,
-             {QStringLiteral("in"), QStringLiteral("out")}},
-            {Transport,
-             QStringLiteral("transport"),
-             FilterField::Keyword,
-             {QStringLiteral("udp"), QStringLiteral("tcp")}},
-            {Bytes, QStringLiteral("bytes"), FilterField::Number},
-            {SeqNoField, QStringLiteral("seq"), FilterField::Number}};
+    const std::vector<std::string_view> types = capture::listMessageTypes();
+    return {{TypeField, "type", FilterField::Keyword, {types.begin(), types.end()}},
+            {From, "from"},
+            {To, "to"},
+            {PeerField, "peer"},
+            {MentionedNodeField, "node"},
+            {DirectionField, "dir", FilterField::Keyword, {"in", "out"}},
+            {Transport, "transport", FilterField::Keyword, {"udp", "tcp"}},
+            {Bytes, "bytes", FilterField::Number},
+            {SeqNoField, "seq", FilterField::Number}};
+}
+
+void PacketLogModel::setSchema(payload::SchemaRef schema) {
+    m_schema = std::move(schema);
+    applyFilters();
 }
 
 FilterError PacketLogModel::setFilter(const QString& text) {
@@ -528,7 +535,7 @@ bool PacketLogModel::isShown(const Row& row) const {
         return false;
     }
     return m_filter.matches(
-        [&](const FilterTerm& term) { return matchesPacket(row.summarized(), term); });
+        [&](const FilterTerm& term) { return matchesPacket(row.summarized(), term, m_schema); });
 }
 
 void PacketLogModel::changeLog(const std::function<void()>& change) {

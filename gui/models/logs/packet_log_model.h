@@ -104,6 +104,7 @@ public:
     std::optional<base::WallTime> messageTime() const;
 
     /// Free text is searched in both ends, the summary, payloads, metadata and application state.
+    void setSchema(payload::SchemaRef schema);
     static FilterFields filterFields();
     /// An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
@@ -153,6 +154,7 @@ private:
     std::uint64_t m_droppedCount = 0;
     std::uint64_t m_lastAnnounced = 0;
     Filter m_filter;
+    payload::SchemaRef m_schema;
     std::optional<MessageScope> m_message;
     bool m_isJoinMode = false;
     std::optional<NodeName> m_localName;

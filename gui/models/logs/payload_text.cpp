@@ -1,11 +1,13 @@
 #include "gui/models/logs/payload_text.h"
 
+#include <QCoreApplication>
 #include <QHash>
 #include <algorithm>
 #include <span>
 
 #include "engine/common/json/json.h"
 #include "engine/monitor/events/payload_decoder.h"
+#include "engine/payload/compressed_payload.h"
 #include "engine/payload/payload.h"
 #include "engine/payload/payload_source.h"
 #include "gui/models/common/engine_text.h"
@@ -47,16 +49,20 @@ std::string wrapInTextCall(const std::string& text) {
 }  // namespace
 
 std::optional<PayloadJson> formatPayloadAsJson(const QByteArray& payload,
-                                               std::string_view productId) {
-    const payload::DecodedPayload decoded = events::decodeMessage(toBytesView(payload), productId);
-    if (!decoded.isStructured()) {
+                                               std::string_view productId,
+                                               const payload::PayloadSchema& schema) {
+    const base::BytesView bytes = toBytesView(payload);
+    const payload::DecodedPayload decoded = events::decodeMessageTree(bytes, productId, schema);
+    if (decoded.value.type == json::Type::Null || bytes.empty()) {
         return std::nullopt;
     }
-    const bool hasProductFields = !decoded.productFormat.empty();
-    const std::string text = hasProductFields ? json::write(decoded.value, json::Layout::Indented)
-                                              : payload::toSelfContainedText(
-                                                    toBytesView(payload), json::Layout::Indented);
-    return PayloadJson{translatePhrase(decoded.describeFormat()), QString::fromStdString(text)};
+    const std::string text =
+        decoded.productFormat.empty()
+            ? payload::toSelfContainedText(bytes, json::Layout::Indented, schema)
+            : json::write(decoded.value, json::Layout::Indented);
+    const bool isOfProduct = !decoded.productFormat.empty() && !payload::isCompressed(bytes);
+    return PayloadJson{translatePhrase(decoded.describeFormat()), QString::fromStdString(text),
+                       isOfProduct};
 }
 
 bool isLiteralText(const QByteArray& payload) {
@@ -70,11 +76,13 @@ QString markAsShortened(const std::string& text) {
     return QString::fromStdString(call).chopped(1) + QStringLiteral("…");
 }
 
-QString formatPayloadLine(base::BytesView payload, bool isShortened) {
+QString formatPayloadLine(base::BytesView payload, bool isShortened,
+                          const payload::SchemaRef& schema) {
     if (payload.empty()) {
         return {};
     }
-    std::string text = payload::toSelfContainedText(payload);
+    std::string text = payload::toSelfContainedText(payload, json::Layout::Compact,
+                                                    {isShortened ? nullptr : schema});
     if (text.find_first_of("\t\r\n") != std::string::npos) {
         text = wrapInTextCall(text);
     }
@@ -93,6 +101,25 @@ QString formatHexDump(const QByteArray& payload, int bytesPerLine, qsizetype sta
                      hex + bytes;
     }
     return QString::fromLatin1(lines.join('\n'));
+}
+
+QString formatDifferences(const payload::PayloadDifferences& differences) {
+    QStringList lines;
+    for (const auto& entry : differences.entries) {
+        for (const std::string& line : entry.lines) {
+            lines << QString::fromStdString(line);
+        }
+        if (!entry.note.empty()) {
+            lines << translatePhrase(entry.note);
+        }
+        // Wrapped lines of adjacent entries would run together.
+        lines << QString();
+    }
+    if (differences.omitted > 0) {
+        lines << QCoreApplication::translate("PayloadText", "Further differences: %1")
+                     .arg(differences.omitted);
+    }
+    return lines.join(u'\n').trimmed();
 }
 
 QString formatLineDiff(const QString& before, const QString& after) {

@@ -10,7 +10,7 @@
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/saturating.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/filter/filter.h"
 #include "gui/models/nodes/node_order.h"
 #include "gui/models/nodes/node_store.h"
 #include "gui/models/nodes/node_text.h"

@@ -37,7 +37,8 @@ bool hasKnownAddress(const diagnosis::MemberStatus& status) {
     return status.wasEverListed() || !status.address().ip.empty();
 }
 
-NodeRecord::NodeRecord(diagnosis::MemberStatus initialStatus) : status(std::move(initialStatus)) {
+NodeRecord::NodeRecord(diagnosis::MemberStatus initialStatus, payload::SchemaRef initialSchema)
+    : status(std::move(initialStatus)), schema(std::move(initialSchema)) {
     updateTags();
 }
 
@@ -107,7 +108,8 @@ NodeNames NodeRecord::suspecterNames() const {
 }
 
 void NodeRecord::updateTags() {
-    app_protocols::Tags previous = std::exchange(tags, app_protocols::readDisplayTags(meta()));
+    app_protocols::Tags previous =
+        std::exchange(tags, app_protocols::readDisplayTags(meta(), schema));
     // Products such as Loki publish their properties in hash rings instead of node metadata.
     tags.insert(status.productTags()->begin(), status.productTags()->end());
     if (previous.empty() || previous == tags) {

@@ -9,6 +9,7 @@
 #include "engine/monitor/diagnosis/status/pool_summary.h"
 #include "engine/node/app_protocols/event.h"
 #include "engine/node/swim/member.h"
+#include "engine/payload/schema.h"
 #include "gui/models/common/member_state.h"
 #include "gui/models/common/node_name.h"
 
@@ -69,9 +70,12 @@ bool hasKnownAddress(const diagnosis::MemberStatus& status);
 /// The engine's status of one node, and the data that the GUI adds. The record remains after the
 /// node dies or leaves.
 struct NodeRecord {
-    explicit NodeRecord(diagnosis::MemberStatus initialStatus);
+    explicit NodeRecord(diagnosis::MemberStatus initialStatus,
+                        payload::SchemaRef initialSchema = {});
 
     diagnosis::MemberStatus status;
+    /// Names the fields of the metadata and of the ack payload.
+    payload::SchemaRef schema;
     /// Start of verdict(). If status.isStartTimeEstimated(), the actual start may be earlier.
     base::WallTime since{};
     bool isLocal = false;

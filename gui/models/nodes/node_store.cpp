@@ -537,9 +537,23 @@ void NodeStore::updateStateHistory(NodeRecord& record) {
     }
 }
 
+void NodeStore::setSchema(payload::SchemaRef schema) {
+    m_schema = std::move(schema);
+    for (int i = 0; i < size(); ++i) {
+        NodeRecord& record = mutableAt(i);
+        record.schema = m_schema;
+        // The node has not changed its tags.
+        record.tags.clear();
+        record.replacedTags.clear();
+        record.updateTags();
+        markTouched(i);
+    }
+    m_changes.tagsChanged = true;
+}
+
 int NodeStore::addRecord(const diagnosis::MemberStatus& status) {
     const int index = size();
-    NodeRecord& record = m_records.emplace_back(status);
+    NodeRecord& record = m_records.emplace_back(status, m_schema);
     record.isMeasured = m_capabilities.hasMeasurements;
     m_touchedFlags.push_back(false);
     m_index.insert(record.name(), index);

@@ -46,9 +46,12 @@ public:
         QHash<int, unsigned> changedFields;
     };
 
-    explicit NodeStore(events::Capabilities capabilities = {})
-        : m_capabilities(std::move(capabilities)) {}
+    explicit NodeStore(events::Capabilities capabilities = {}, payload::SchemaRef schema = {})
+        : m_capabilities(std::move(capabilities)), m_schema(std::move(schema)) {}
 
+    const payload::SchemaRef& schema() const { return m_schema; }
+    /// Reads the metadata of every node again.
+    void setSchema(payload::SchemaRef schema);
     const events::Capabilities& capabilities() const { return m_capabilities; }
     void apply(const events::FeedRecord& report);
     /// Returns the changes since the last call and resets them.
@@ -69,6 +72,7 @@ public:
     const std::vector<int>& nameRanks() const;
     /// Returns the latest status, or null.
     const diagnosis::ClusterStatus* status() const { return m_status.get(); }
+    const diagnosis::ClusterStatusRef& sharedStatus() const { return m_status; }
     const SharedDomain& domain() const { return m_domain; }
     /// Returns the latest event time.
     base::WallTime now() const { return m_now; }
@@ -123,6 +127,7 @@ private:
     void markChanged(const NodeRecord& record, unsigned fields);
 
     events::Capabilities m_capabilities;
+    payload::SchemaRef m_schema;
     std::vector<NodeRecord> m_records;
     /// Record index by node name.
     QHash<NodeName, int> m_index;

@@ -16,6 +16,7 @@
 namespace swimscope::gui {
 
 NodeTableModel::NodeTableModel(QObject* parent) : KeyedModel(parent) {
+    connect(&m_stateColumns, &StateColumns::changed, this, &NodeTableModel::showStateCells);
     updatePopulatedColumns();
 }
 
@@ -24,7 +25,8 @@ int NodeTableModel::rowCount(const QModelIndex& parent) const {
 }
 
 int NodeTableModel::columnCount(const QModelIndex& parent) const {
-    return parent.isValid() ? 0 : ColumnCount + static_cast<int>(m_tagColumns.size());
+    return parent.isValid() ? 0
+                            : firstStateColumn() + static_cast<int>(m_stateColumns.paths().size());
 }
 
 QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
@@ -48,8 +50,81 @@ QVariant NodeTableModel::data(const QModelIndex& index, int role) const {
     if (role == RecordRole) {
         return QVariant::fromValue(static_cast<void*>(const_cast<NodeRecord*>(&node)));
     }
+    if (findStatePath(index.column()) != nullptr) {
+        return stateCellData(node, index.column(), role);
+    }
     return isTag ? tagCellData(node, m_tagColumns[index.column() - ColumnCount], role)
                  : nodeCellData(node, index.column(), role, m_now);
+}
+
+const payload::FieldPath* NodeTableModel::findStatePath(int column) const {
+    const bool isState = column >= firstStateColumn() && column < columnCount();
+    return isState ? &m_stateColumns.paths()[static_cast<std::size_t>(column - firstStateColumn())]
+                   : nullptr;
+}
+
+const FieldCell& NodeTableModel::findStateCell(const NodeRecord& node, int column) const {
+    static const FieldCell kUnknown;
+    const StateColumns::NodeCells* polled = m_stateColumns.find(node.name());
+    return polled != nullptr ? polled->cells[static_cast<std::size_t>(column - firstStateColumn())]
+                             : kUnknown;
+}
+
+QVariant NodeTableModel::stateCellData(const NodeRecord& node, int column, int role) const {
+    if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole) {
+        return nodeCellData(node, Tags, role, m_now);
+    }
+    const StateColumns::NodeCells* polled = m_stateColumns.find(node.name());
+    if (polled == nullptr) {
+        return role == Qt::DisplayRole ? TextFormat::placeholder()
+                                       : tr("No current poll of this node");
+    }
+    const FieldCell& cell = findStateCell(node, column);
+    const QString text = cell && cell->empty() ? tr("(absent)") : formatFieldCell(cell);
+    if (role != Qt::ToolTipRole) {
+        return text;
+    }
+    const QString time = TextFormat::shortTime(m_store.toWallTime(polled->polledAt));
+    return TextFormat::toolTip(
+        (cell ? text
+              : tr("The state is too large, is not available, or lacks its protobuf type.")) +
+        u'\n' + tr("Polled at %1").arg(time));
+}
+
+void NodeTableModel::setDecoding(const payload::SchemaRef& schema,
+                                 std::vector<payload::FieldPath> columns) {
+    if (schema != m_store.schema()) {
+        m_store.setSchema(schema);
+        applyStoreChanges();
+    }
+    if (columns == m_stateColumns.paths()) {
+        m_stateColumns.configure(std::move(columns), schema);
+        return;
+    }
+    if (findStatePath(m_sortColumn) != nullptr) {
+        sort(StateColumn, Qt::AscendingOrder);
+    }
+    if (!m_stateColumns.paths().empty()) {
+        beginRemoveColumns({}, firstStateColumn(), columnCount() - 1);
+        m_stateColumns.configure({}, schema);
+        endRemoveColumns();
+    }
+    if (!columns.empty()) {
+        beginInsertColumns({}, firstStateColumn(),
+                           firstStateColumn() + static_cast<int>(columns.size()) - 1);
+        m_stateColumns.configure(std::move(columns), schema);
+        endInsertColumns();
+    }
+    Q_EMIT columnsChanged();
+}
+
+void NodeTableModel::showStateCells() {
+    if (findStatePath(m_sortColumn) != nullptr) {
+        m_orderStale = true;
+    }
+    if (!m_order.empty() && firstStateColumn() < columnCount()) {
+        Q_EMIT dataChanged(index(0, firstStateColumn()), index(rowCount() - 1, columnCount() - 1));
+    }
 }
 
 void NodeTableModel::setInjectedFaults(const QHash<NodeName, QString>& faults) {
@@ -66,6 +141,13 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
     if (orientation != Qt::Horizontal || section < 0 || section >= columnCount()) {
         return {};
     }
+    if (const payload::FieldPath* path = findStatePath(section)) {
+        if (role == Qt::ToolTipRole) {
+            return TextFormat::toolTip(
+                tr("Field “%1” of the application state").arg(formatFieldPath(*path)));
+        }
+        return tagHeaderData(formatFieldPath(*path), role);
+    }
     return section < ColumnCount ? nodeHeaderData(section, role)
                                  : tagHeaderData(m_tagColumns[section - ColumnCount], role);
 }
@@ -75,13 +157,13 @@ bool NodeTableModel::isHighlighted(int record, int column) const {
     if (column < ColumnCount) {
         return (fields & nodeColumn(column).changeFlag) != 0;
     }
-    return (fields & NodeStore::Metadata) != 0 &&
+    return column < firstStateColumn() && (fields & NodeStore::Metadata) != 0 &&
            m_store.at(record).replacedTags.contains(
                m_tagColumns[column - ColumnCount].toStdString());
 }
 
 bool NodeTableModel::isException(const NodeRecord& node, int column) const {
-    if (node.isLocal || node.isDeadOrLeft()) {
+    if (node.isLocal || node.isDeadOrLeft() || column >= firstStateColumn()) {
         return false;
     }
     if (column >= ColumnCount) {
@@ -108,17 +190,18 @@ void NodeTableModel::apply(const std::vector<events::FeedRecord>& reports) {
         m_store.apply(report);
     }
     m_now = std::max(m_now, m_store.now());
+    m_stateColumns.setStatus(m_store.sharedStatus());
     applyStoreChanges();
 }
 
 void NodeTableModel::reset(const events::Capabilities& capabilities) {
     clearNodes();
-    m_store = NodeStore(capabilities);
+    m_store = NodeStore(capabilities, m_store.schema());
     if (m_sortColumn >= ColumnCount) {
         sort(StateColumn, Qt::AscendingOrder);
     }
     if (!m_tagColumns.isEmpty()) {
-        beginRemoveColumns({}, ColumnCount, columnCount() - 1);
+        beginRemoveColumns({}, ColumnCount, firstStateColumn() - 1);
         m_tagColumns.clear();
         endRemoveColumns();
     }
@@ -127,7 +210,8 @@ void NodeTableModel::reset(const events::Capabilities& capabilities) {
 
 void NodeTableModel::clearNodes() {
     beginResetModel();
-    m_store = NodeStore(m_store.capabilities());
+    m_store = NodeStore(m_store.capabilities(), m_store.schema());
+    m_stateColumns.setStatus(nullptr);
     m_now = {};
     m_order.clear();
     m_rows.clear();
@@ -345,6 +429,14 @@ bool NodeTableModel::matchesFilter(int record) const {
 }
 
 std::vector<int> NodeTableModel::sortRecords(std::vector<int> indexes) const {
+    if (findStatePath(m_sortColumn) != nullptr) {
+        indexes = sortNodes(m_store, std::move(indexes), Name, Qt::AscendingOrder);
+        std::ranges::stable_sort(indexes, [this](int a, int b) {
+            return compareFieldCells(findStateCell(m_store.at(a), m_sortColumn),
+                                     findStateCell(m_store.at(b), m_sortColumn), m_sortOrder) < 0;
+        });
+        return indexes;
+    }
     return sortNodes(m_store, std::move(indexes), m_sortColumn, m_sortOrder,
                      m_tagColumns.value(m_sortColumn - ColumnCount), m_now);
 }
@@ -404,7 +496,10 @@ void NodeTableModel::updateTagColumns() {
     }
     for (const QString& key : std::as_const(m_tagStatistics.keys)) {
         if (m_tagColumns.size() < TagStatistics::kMaxKeys && !m_tagColumns.contains(key)) {
-            beginInsertColumns({}, columnCount(), columnCount());
+            beginInsertColumns({}, firstStateColumn(), firstStateColumn());
+            if (findStatePath(m_sortColumn) != nullptr) {
+                ++m_sortColumn;
+            }
             m_tagColumns.append(key);
             endInsertColumns();
         }

@@ -13,6 +13,7 @@
 #include "gui/models/filter/node_filter.h"
 #include "gui/models/nodes/node_record.h"
 #include "gui/models/nodes/node_store.h"
+#include "gui/models/nodes/state_columns.h"
 #include "gui/models/nodes/tag_statistics.h"
 
 namespace swimscope::gui {
@@ -25,7 +26,8 @@ class NodeTableModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
 public:
-    /// Number of columns that node_columns.cpp defines. The tag columns follow them.
+    /// Number of columns that node_columns.cpp defines. The tag columns follow them, and then
+    /// the added columns of the application state.
     static const int ColumnCount;
     /// Names for the first of these columns. A new column needs no name.
     enum Column {
@@ -82,6 +84,11 @@ public:
     /// Returns the keys of the tag columns, escaped for display. New keys are appended in the order
     /// of TagStatistics::keys, so a column never moves.
     const QStringList& tagColumns() const { return m_tagColumns; }
+    const payload::SchemaRef& schema() const { return m_store.schema(); }
+    const StateColumns& stateColumns() const { return m_stateColumns; }
+    /// Returns null unless `column` shows a field of the application state.
+    const payload::FieldPath* findStatePath(int column) const;
+    void setDecoding(const payload::SchemaRef& schema, std::vector<payload::FieldPath> columns);
     const TagStatistics& tagStatistics() const { return m_tagStatistics; }
 
     /// Applies a batch of events and emits one change signal per contiguous range of affected rows.
@@ -114,7 +121,9 @@ public:
         return m_store.connectionLostSince();
     }
     /// Returns false if the source cannot fill `column`, or no node has a value for it.
-    bool hasColumnData(int column) const { return m_populatedColumns.contains(column); }
+    bool hasColumnData(int column) const {
+        return m_populatedColumns.contains(column) || findStatePath(column) != nullptr;
+    }
 
     /// Returns the number of records, including reaped and filtered-out nodes.
     int totalCount() const;
@@ -145,6 +154,10 @@ Q_SIGNALS:
 private:
     using ChangedCells = QHash<int, unsigned>;
 
+    int firstStateColumn() const { return ColumnCount + static_cast<int>(m_tagColumns.size()); }
+    const FieldCell& findStateCell(const NodeRecord& node, int column) const;
+    QVariant stateCellData(const NodeRecord& node, int column, int role) const;
+    void showStateCells();
     void applyStoreChanges();
     void addHighlights(const ChangedCells& values);
     void emitHighlightsChanged(const ChangedCells& cells);
@@ -168,6 +181,7 @@ private:
 
     NodeStore m_store;
     QStringList m_tagColumns;
+    StateColumns m_stateColumns;
     QHash<NodeName, QString> m_injectedFaults;
     TagStatistics m_tagStatistics;
     QSet<int> m_populatedColumns;

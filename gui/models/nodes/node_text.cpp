@@ -78,7 +78,7 @@ QString tagValueText(const NodeRecord& record, const QString& key,
 }
 
 QString tagsText(const NodeRecord& record) {
-    return record.tags.empty() ? TextFormat::metadata(record.meta(), kTagsChars)
+    return record.tags.empty() ? TextFormat::metadata(record.meta(), kTagsChars, record.schema)
                                : TextFormat::tags(record.tags);
 }
 

@@ -20,16 +20,16 @@ QString stateValueText(const diagnosis::StateValue& value) {
 
 bool matchesStateCell(const FilterTerm& term, const diagnosis::StateCell& cell) {
     if (const auto* names = std::get_if<std::vector<std::string>>(&cell.value)) {
-        return term.matchesAny(TextFormat::escapeNames(*names));
+        return matchesAny(term, TextFormat::escapeNames(*names));
     }
-    return term.matchesText(stateValueText(cell.value));
+    return matchesText(term, stateValueText(cell.value));
 }
 
 bool matchesStateRow(const FilterTerm& term, const diagnosis::StateRow& row,
                      const StateTexts& texts) {
     if (!term.field) {
         if (const auto text = texts.find(row.key);
-            text != texts.end() && term.matchesText(text->second)) {
+            text != texts.end() && matchesText(term, text->second)) {
             return true;
         }
         return std::ranges::any_of(row.cells, [&term](const diagnosis::StateCell& cell) {
@@ -82,7 +82,14 @@ struct StateValueExporter {
 
 }  // namespace
 
-StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous) {
+payload::PayloadRole findPayloadRole(const diagnosis::StateTable& table) {
+    return table.payloads == diagnosis::StateTable::Payloads::States
+               ? payload::PayloadRole::State
+               : payload::PayloadRole::Message;
+}
+
+StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous,
+                            const payload::SchemaRef& schema) {
     StateTexts texts;
     for (const diagnosis::StateTable& table : report.tables) {
         for (const diagnosis::StateRow& row : table.rows) {
@@ -90,8 +97,10 @@ StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTex
                 texts.insert(*known);
             } else if (row.payload) {
                 const QByteArray bytes = toByteArray(*row.payload);
-                const std::optional<PayloadJson> json = formatPayloadAsJson(bytes);
-                texts[row.key] = json ? json->text.simplified()
+                const std::optional<PayloadJson> json =
+                    formatPayloadAsJson(bytes, {}, {schema, findPayloadRole(table)});
+                texts[row.key] = json ? json->text.simplified().replace(QLatin1String("\": "),
+                                                                        QLatin1String("\":"))
                                       : QString::fromUtf8(bytes.constData(), bytes.size());
             }
         }
@@ -176,8 +185,8 @@ ExportTable StateTableModel::exportRows(const QList<int>& rows) const {
 FilterFields StateTableModel::filterFields(const diagnosis::StateTable& table) {
     FilterFields fields;
     for (const diagnosis::StateColumn& column : table.columns) {
-        fields.push_back(
-            {static_cast<int>(fields.size()), QString::fromLatin1(column.key).toLower()});
+        fields.push_back({static_cast<int>(fields.size()),
+                          QString::fromLatin1(column.key).toLower().toStdString()});
     }
     return fields;
 }

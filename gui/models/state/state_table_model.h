@@ -15,7 +15,10 @@ using StateTexts = std::map<std::string, QString>;
 
 /// Decodes the payloads of `report`: a structured one as JSON, and any other as UTF-8. A row that
 /// is in `previous` keeps that text, even if it no longer has its payload. Slow, but thread-safe.
-StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous);
+StateTexts decodeStateTexts(const diagnosis::StateReport& report, const StateTexts& previous,
+                            const payload::SchemaRef& schema = {});
+/// Returns State, or Message for the events of a product.
+payload::PayloadRole findPayloadRole(const diagnosis::StateTable& table);
 
 /// The displayed columns of one diagnosis::StateTable, and its rows that match a filter.
 class StateTableModel final : public KeyedModel<QAbstractTableModel> {

@@ -3,6 +3,7 @@
 #include <QComboBox>
 #include <QElapsedTimer>
 #include <QLabel>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSplitter>
@@ -11,6 +12,7 @@
 
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_clock.h"
 #include "gui/models/storage/files.h"
@@ -135,16 +137,35 @@ QWidget* StatePage::makeInspector(QWidget* parent) {
     m_save = makeButton(panel, QStringLiteral("saveStateButton"));
     m_save->setText(tr("Save…"));
     m_payload = new PayloadView(panel, m_save, QStringLiteral("state-"));
-    makeColumnLayout(panel,
-                     {makeRowLayout(nullptr, {{m_title, 1}, m_fetch, m_compare}, {.spacing = 8}),
-                      m_details,
-                      m_payload->toolBar(),
-                      {m_payload->editor(), 1}},
-                     {.margins = {16, 10, 16, 12}, .spacing = 6});
+    makeColumnLayout(
+        panel,
+        {makeRowLayout(nullptr, {{m_title, 1}, m_fetch, m_compare}, {.spacing = 8}),
+         makeRowLayout(nullptr, {{m_details, 1}, m_payload->decodeAsButton()}, {.spacing = 8}),
+         m_payload->toolBar(),
+         {m_payload->editor(), 1}},
+        {.margins = {16, 10, 16, 12}, .spacing = 6});
     connect(m_compare, &QComboBox::currentIndexChanged, this, &StatePage::showSelection);
     connect(m_fetch, &QPushButton::clicked, this, &StatePage::fetch);
     connect(m_save, &QPushButton::clicked, this, &StatePage::save);
+    connect(m_payload, &PayloadView::fieldMenuAboutToShow, this,
+            [this](QMenu& menu, const payload::LocatedField& field) {
+                if (m_model->table().payloads == StatePayloads::States) {
+                    m_payload->addColumnAction(menu, field.keyedPath);
+                }
+            });
     return panel;
+}
+
+void StatePage::setDecoding(DecodingModel& model) {
+    m_payload->setDecoding(model);
+    connect(&model, &DecodingModel::schemaChanged, this, [this, &model] {
+        m_schema = model.schema();
+        m_texts.clear();
+        ++m_generation;
+        m_isOutdated = true;
+        showSelection();
+        startUpdate();
+    });
 }
 
 void StatePage::startUpdate() {
@@ -162,26 +183,27 @@ void StatePage::startUpdate() {
     m_isOutdated = false;
     m_isUpdating = true;
     const base::WallTime now = m_findings.updatedAt().value_or(base::WallTime());
-    m_worker.start([this, status, now, generation = m_generation, previous = m_texts] {
-        QElapsedTimer timer;
-        timer.start();
-        diagnosis::StateReport built =
-            events::describeState({status->applicationViews(), status->mergedState,
-                                   status->stateVersions, status->at, now});
-        const StateTexts texts = decodeStateTexts(built, previous);
-        const std::chrono::milliseconds pause(kStateUpdatePause * timer.elapsed());
-        QMetaObject::invokeMethod(
-            this, [this, generation, pause, texts, report = std::move(built)]() mutable {
-                if (generation == m_generation) {
-                    m_texts = texts;
-                    setReport(std::move(report));
-                }
-                QTimer::singleShot(pause, this, [this] {
-                    m_isUpdating = false;
-                    startUpdate();
+    m_worker.start(
+        [this, status, now, generation = m_generation, previous = m_texts, schema = m_schema] {
+            QElapsedTimer timer;
+            timer.start();
+            diagnosis::StateReport built =
+                events::describeState({status->applicationViews(), status->mergedState,
+                                       status->stateVersions, status->at, now});
+            const StateTexts texts = decodeStateTexts(built, previous, schema);
+            const std::chrono::milliseconds pause(kStateUpdatePause * timer.elapsed());
+            QMetaObject::invokeMethod(
+                this, [this, generation, pause, texts, report = std::move(built)]() mutable {
+                    if (generation == m_generation) {
+                        m_texts = texts;
+                        setReport(std::move(report));
+                    }
+                    QTimer::singleShot(pause, this, [this] {
+                        m_isUpdating = false;
+                        startUpdate();
+                    });
                 });
-            });
-    });
+        });
 }
 
 void StatePage::setReport(diagnosis::StateReport report) {
@@ -354,6 +376,7 @@ void StatePage::showSelection() {
     const std::pair keys(row->key, other ? other->key : std::string());
     if (m_shownKeys != keys) {
         m_shownKeys = keys;
+        m_payload->setRole(findPayloadRole(m_model->table()));
         m_payload->setPayload(toByteArray(*row->payload), tr("The payload is empty."),
                               other ? std::optional(toByteArray(*other->payload)) : std::nullopt);
     }

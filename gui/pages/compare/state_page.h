@@ -16,6 +16,7 @@ class QTableView;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class FindingsModel;
 class PayloadView;
 class SessionClock;
@@ -30,6 +31,8 @@ public:
     StatePage(const FindingsModel& findings, const SessionClock& clock, QWidget* parent = nullptr);
 
     QTableView& table() { return *m_table; }
+    /// `model` must outlive the widget.
+    void setDecoding(DecodingModel& model);
     ExportTable exportRows(RowScope which) const override;
     RowContext rowContext() const override;
 
@@ -57,6 +60,7 @@ private:
     const FindingsModel& m_findings;
     const SessionClock& m_clock;
     diagnosis::StateReport m_report;
+    payload::SchemaRef m_schema;
     StateTexts m_texts;
     /// The last two rows that the user has fetched. The next poll drops their payloads again.
     QList<diagnosis::StateRow> m_fetched;

@@ -180,6 +180,16 @@ bool JoinDialog::asksOnlyForName() const {
     return m_plan.openRisks() == events::JoinRiskKinds{JoinRiskKind::DefaultName};
 }
 
+void JoinDialog::useSchema(const payload::SchemaRef& schema) {
+    if (m_comparison != nullptr) {
+        m_comparison->useSchema(schema);
+    }
+    if (m_meta != nullptr) {
+        m_meta->useSchema({schema, payload::PayloadRole::Meta});
+        m_ackPayload->useSchema({schema, payload::PayloadRole::Ack});
+    }
+}
+
 void JoinDialog::prefillMetadata(const base::Bytes& meta) {
     if (!m_meta || meta == m_plan.meta) {
         return;

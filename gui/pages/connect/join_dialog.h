@@ -3,6 +3,7 @@
 #include <QList>
 #include <functional>
 
+#include "engine/payload/schema.h"
 #include "gui/models/connection/connection_settings.h"
 #include "gui/widgets/confirm_dialog.h"
 
@@ -33,6 +34,8 @@ public:
     JoinDialog(const events::JoinPlan& plan, const QString& cluster, bool isProduction,
                QWidget* parent, NameLookup isNameInUse = {}, QAction* capture = nullptr);
 
+    /// Gives the metadata and the ack payload their field names. Call it before any edit.
+    void useSchema(const payload::SchemaRef& schema);
     /// Enters `meta` as an edit, and opens the details unless the fields show all of it. Does
     /// nothing if the metadata is not editable.
     void prefillMetadata(const base::Bytes& meta);

@@ -29,12 +29,13 @@ constexpr int kMetadataKeyWidth = 130;
 constexpr int kPeerValueWidth = 210;
 constexpr std::size_t kMetadataPreviewChars = 80;
 
-QString previewMetadata(base::BytesView meta) {
+QString previewMetadata(base::BytesView meta, const payload::SchemaRef& schema) {
     if (app_protocols::isBareJsonMarker(base::asText(meta))) {
         return QStringLiteral("{}");
     }
     return meta.empty() ? MetadataComparison::tr("Empty")
-                        : translatePhrase(payload::previewPayload(meta, kMetadataPreviewChars));
+                        : translatePhrase(payload::previewPayload(
+                              meta, kMetadataPreviewChars, {schema, payload::PayloadRole::Meta}));
 }
 
 /// Returns the placeholder of a field that the local node lacks. An empty address or port is not
@@ -73,8 +74,18 @@ MetadataComparison::MetadataComparison(const NodeName& peerName, base::Bytes pee
         }
     }
     if (m_fields.empty()) {
-        m_wholeValue = addRow(tr("Whole value"), previewMetadata(m_peerMeta));
+        m_wholeValue = addRow(tr("Whole value"), previewMetadata(m_peerMeta, m_schema));
         setDisabledReason(*m_wholeValue, tr("Edit the whole value under Details."));
+    }
+}
+
+void MetadataComparison::useSchema(const payload::SchemaRef& schema) {
+    m_schema = schema;
+    if (m_wholeValue != nullptr && schema) {
+        delete m_grid->itemAtPosition(1, 1)->widget();
+        m_grid->addWidget(
+            makeCell(previewMetadata(m_peerMeta, schema), kPeerValueWidth, FontRole::Body, nullptr),
+            1, 1);
     }
 }
 
@@ -115,7 +126,7 @@ void MetadataComparison::addField(const std::string& key, const std::string& pee
 void MetadataComparison::setLocalMetadata(base::BytesView meta) {
     m_meta = base::toBytes(meta);
     if (m_wholeValue) {
-        m_wholeValue->setText(previewMetadata(meta));
+        m_wholeValue->setText(previewMetadata(meta, m_schema));
         m_wholeValue->setCursorPosition(0);
         showNote(tr("Edit the whole value under Details."), "secondary");
         return;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/common/base/bytes.h"
+#include "engine/payload/schema.h"
 #include "gui/models/common/node_name.h"
 #include "gui/widgets/style/type_scale.h"
 
@@ -23,6 +24,8 @@ class MetadataComparison final : public QWidget {
 public:
     MetadataComparison(const NodeName& peerName, base::Bytes peerMeta, QWidget* parent);
 
+    /// Applies to metadata that takes one row.
+    void useSchema(const payload::SchemaRef& schema);
     void setLocalMetadata(base::BytesView meta);
     /// Shows `error` below the fields until the next setLocalMetadata().
     void showError(const QString& error);
@@ -47,6 +50,7 @@ private:
     std::map<std::string, QLineEdit*> m_fields;
     /// Null if the peer has named fields.
     QLineEdit* m_wholeValue = nullptr;
+    payload::SchemaRef m_schema;
     QLabel* m_note;
     std::vector<std::string> m_missingFields;
 };

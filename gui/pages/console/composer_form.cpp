@@ -49,6 +49,12 @@ void ComposerForm::makeButtons() {
     connect(m_expand, &QPushButton::clicked, &m_editor->textEdit(),
             qOverload<>(&QWidget::setFocus));
 
+    m_newMessage =
+        makeButton(this, QStringLiteral("newMessageButton"), nullptr, QStringLiteral("plus"));
+    m_newMessage->setAccessibleName(tr("New message"));
+    m_newMessage->setToolTip(tr("New message with the fields of a protobuf type"));
+    m_newMessage->hide();
+
     m_showSaved = makeButton(this, QStringLiteral("savedMessagesButton"), nullptr,
                              QStringLiteral("bookmark"));
 
@@ -59,14 +65,19 @@ void ComposerForm::makeButtons() {
     m_showOptions->setToolTip(m_showOptions->accessibleName());
     connect(m_showOptions, &QPushButton::toggled, this, &ComposerForm::toggled);
 
-    for (QPushButton* button : {m_expand, m_showOptions, m_showSaved}) {
+    for (QPushButton* button : {m_newMessage, m_expand, m_showOptions, m_showSaved}) {
         button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     }
     // The height of a button without text does not follow the font.
     onWidgetEvents(*m_showOptions, {QEvent::Resize}, [this] {
-        m_expand->setFixedHeight(m_showOptions->sizeHint().height());
-        m_showSaved->setFixedHeight(m_showOptions->sizeHint().height());
+        for (QPushButton* button : {m_newMessage, m_expand, m_showSaved}) {
+            button->setFixedHeight(m_showOptions->sizeHint().height());
+        }
     });
+}
+
+void ComposerForm::expand() {
+    m_expand->setChecked(true);
 }
 
 bool ComposerForm::isExpanded() const {
@@ -88,8 +99,8 @@ void ComposerForm::updateWrapping() {
     QBoxLayout* buttonRow = m_editor->isDocument() ? m_addressRow : m_payloadRow;
     QBoxLayout* otherRow = m_editor->isDocument() ? m_payloadRow : m_addressRow;
     int buttonWidth = 0;
-    for (QPushButton* button : {m_expand, m_showOptions, m_showSaved}) {
-        buttonWidth += button->sizeHint().width();
+    for (QPushButton* button : {m_newMessage, m_expand, m_showOptions, m_showSaved}) {
+        buttonWidth += button->isHidden() ? 0 : button->sizeHint().width();
         if (buttonRow->indexOf(button) < 0) {
             otherRow->removeWidget(button);
             buttonRow->addWidget(button, 0, Qt::AlignBottom | Qt::AlignRight);

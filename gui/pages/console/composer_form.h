@@ -30,6 +30,9 @@ public:
     /// Checked while the row of options is shown.
     QPushButton& optionsButton() const { return *m_showOptions; }
     QPushButton& savedMessagesButton() const { return *m_showSaved; }
+    /// The button is hidden until the owner shows it.
+    QPushButton& newMessageButton() const { return *m_newMessage; }
+    void expand();
     /// Call this after a field has changed its visibility or its content.
     void updateWrapping();
 
@@ -44,6 +47,7 @@ private:
     QComboBox* m_delivery;
     PayloadEditor* m_editor;
     QPushButton* m_expand = nullptr;
+    QPushButton* m_newMessage = nullptr;
     QPushButton* m_showSaved = nullptr;
     QPushButton* m_showOptions = nullptr;
     QBoxLayout* m_addressRow = nullptr;

@@ -165,6 +165,10 @@ QSize ConsoleDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& 
     }
     const TextRun run = makeRun(index);
     const QSize size = textCellSize(run.text, run.font);
+    if (index.column() >= ConsoleRow::ColumnCount) {
+        return size.boundedTo({scaled(kMaxConsoleNodeWidth), size.height()}) +
+               QSize(kConsoleIndent, 0);
+    }
     if (index.column() == ConsoleRow::Node) {
         const int width =
             std::clamp(size.width(), scaled(kMinConsoleNodeWidth), scaled(kMaxConsoleNodeWidth));
@@ -193,6 +197,9 @@ void ConsoleDelegate::paintContent(QPainter& painter, const QRect& content,
 TextRun ConsoleDelegate::makeRun(const QModelIndex& index) const {
     const ConsoleRow& row = m_model.at(index.row());
     const QFont font = fontForRole(FontRole::Body);
+    if (index.column() >= ConsoleRow::ColumnCount) {
+        return {index.data().toString(), theme().text, font};
+    }
     if (index.column() != ConsoleRow::Node) {
         return {row.text(index.column()), theme().text2, font};
     }

@@ -13,10 +13,14 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_model.h"
 #include "gui/models/logs/payload_text.h"
+#include "gui/models/payload/decoding_model.h"
+#include "gui/models/payload/field_cell.h"
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/console/console_delegate.h"
 #include "gui/pages/console/latest_messages.h"
 #include "gui/pages/console/message_inspector.h"
+#include "gui/pages/payload/field_plot_dialog.h"
+#include "gui/pages/row_menu.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/style/zoom.h"
 #include "gui/widgets/tables/cell_paint.h"
@@ -51,13 +55,16 @@ ConsolePane::ConsolePane(ConsoleModel& model, QWidget* parent) : TablePage(paren
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ConsolePane::refresh);
     connect(&m_model, &QAbstractItemModel::layoutChanged, this, &ConsolePane::refresh);
     connect(&m_model, &ConsoleModel::messagesChanged, this, &ConsolePane::refresh);
+    connect(&m_model, &ConsoleModel::searchProgressed, this, &ConsolePane::refresh);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &ConsolePane::announceSelection);
     // The inspector can show another item while the row of an event remains selected.
     connect(m_table, &QTableView::clicked, this, &ConsolePane::announceSelection);
     connect(m_inspector, &InspectorView::dismissed, this, [this] {
         if (m_inspector->message()) {
+            m_hiddenSentMessage = 0;
             m_table->clearSelection();
+            refresh();
         }
     });
     onRowActivated(*m_table, [this] { activateCurrentRow(); });
@@ -68,6 +75,9 @@ ConsolePane::ConsolePane(ConsoleModel& model, QWidget* parent) : TablePage(paren
             });
     connect(m_composer, &MessageComposer::unlockRequested, this, &ConsolePane::unlockRequested);
     connect(m_inspector, &MessageInspector::packetsRequested, this, &ConsolePane::packetsRequested);
+    connect(m_inspector, &MessageInspector::effectRequested, this, &ConsolePane::effectRequested);
+    connect(m_inspector, &MessageInspector::filterRequested, this, &ConsolePane::addFilterTerm);
+    connect(m_inspector, &MessageInspector::plotRequested, this, &ConsolePane::plotField);
     setAccessibleName(tr("Console"));
     refresh();
     setTraits({.mainView = m_composer, .filterBar = m_filter});
@@ -90,7 +100,10 @@ void ConsolePane::makeHeader() {
     m_filter->setTitle(tr("Console"));
     m_filter->setObjectName(QStringLiteral("messageFilterBar"));
     m_filter->setPlaceholder(tr("Filter"));
-    m_filter->setFields(&ConsoleRow::filterFields);
+    m_filter->setHelp(
+        tr("Examples: field.reading.temp>90  from:db-1  dir:out  \"free text\"\n"
+           "Right-click a field of a payload to filter by it, add a column or plot it."));
+    m_filter->setFields(&filter::messageFields);
     connect(m_filter, &FilterBar::filterChanged, this, &ConsolePane::applyFilter);
     m_note = makeLabel(m_filter, QStringLiteral("historyOlder"), FontRole::Small, "secondary");
     m_note->setMinimumWidth(1);
@@ -113,7 +126,7 @@ void ConsolePane::makeTable() {
     m_table->setAccessibleName(tr("Events and messages, oldest first"));
     setUpTable(*m_table, QStringLiteral("messageTable"));
     m_table->setModel(&m_model);
-    m_table->horizontalHeader()->hide();
+    makeColumnHeader();
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     // Only whole rows are shown. A click on a clipped row would scroll, and thus stop following.
@@ -121,10 +134,14 @@ void ConsolePane::makeTable() {
         const int row = scaled(kConsoleRowHeight);
         m_table->verticalHeader()->setDefaultSectionSize(row);
         area->setMinimumHeight(kMinConsoleRows * row);
-        area->layout()->setContentsMargins(0, 0, 0, area->height() % row);
+        const QHeaderView& header = *m_table->horizontalHeader();
+        const int headerHeight = header.isHidden() ? 0 : header.minimumHeight();
+        area->layout()->setContentsMargins(0, 0, 0,
+                                           std::max(0, area->height() - headerHeight) % row);
     };
     connect(&Zoom::instance(), &Zoom::changed, this, fitRows);
     onWidgetEvents(*area, {QEvent::Resize}, fitRows);
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionCountChanged, this, fitRows);
     fitRows();
     m_table->setItemDelegate(new ConsoleDelegate(m_model, m_table));
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -143,6 +160,65 @@ void ConsolePane::makeTable() {
     m_table->setMinimumHeight(1);
     m_empty = makePlaceholderLabel(*m_table, QStringLiteral("messagesEmpty"));
     connect(m_filter, &FilterBar::escapePressed, m_table, qOverload<>(&QWidget::setFocus));
+}
+
+void ConsolePane::makeColumnHeader() {
+    QHeaderView* header = m_table->horizontalHeader();
+    header->setAccessibleName(tr("Columns"));
+    header->setSectionsClickable(true);
+    header->setSortIndicatorShown(true);
+    connect(header, &QHeaderView::sectionCountChanged, this, &ConsolePane::showColumnHeader);
+    // A click on a title would also select its column.
+    disconnect(header, &QHeaderView::sectionPressed, m_table, nullptr);
+    connect(header, &QHeaderView::sortIndicatorChanged, this,
+            [this, header](int column, Qt::SortOrder order) {
+                m_model.sort(column, order);
+                if (column >= ConsoleRow::ColumnCount) {
+                    m_table->scrollToTop();
+                    return;
+                }
+                const QSignalBlocker blocker(header);
+                header->setSortIndicator(ConsoleRow::Time, Qt::AscendingOrder);
+                m_table->scrollToBottom();
+            });
+    showColumnHeader();
+}
+
+/// Only added columns need titles.
+void ConsolePane::showColumnHeader() {
+    m_table->horizontalHeader()->setVisible(!m_model.fieldColumns().empty());
+    m_table->horizontalHeader()->setSortIndicator(ConsoleRow::Time, Qt::AscendingOrder);
+}
+
+void ConsolePane::setDecoding(DecodingModel& model) {
+    m_inspector->setDecoding(model);
+    connect(&model, &DecodingModel::schemaChanged, this,
+            [this, &model] { m_composer->setSchema(model.schema()); });
+    m_composer->setSchema(model.schema());
+    QHeaderView* header = m_table->horizontalHeader();
+    header->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(header, &QWidget::customContextMenuRequested, this,
+            [this, &model](const QPoint& position) { showColumnMenu(model, position); });
+}
+
+void ConsolePane::showColumnMenu(DecodingModel& model, const QPoint& position) {
+    auto* menu = makeWidget<QMenu>(this, QStringLiteral("consoleColumnMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tr("Columns"));
+    for (const payload::FieldPath& path : m_model.fieldColumns()) {
+        menu->addAction(tr("Remove %1").arg(RowMenu::toItemText(*menu, formatFieldPath(path))),
+                        this, [&model, path] {
+                            model.setColumnShown(payload::PayloadRole::Message, path,
+                                                 /*isShown=*/false);
+                        });
+    }
+    menu->popup(m_table->horizontalHeader()->mapToGlobal(position));
+}
+
+void ConsolePane::plotField(const payload::FieldPath& path) {
+    auto* plot = new FieldPlotDialog(m_model, path, this);
+    plot->setAttribute(Qt::WA_DeleteOnClose);
+    plot->show();
 }
 
 void ConsolePane::makeGroupButton() {
@@ -289,10 +365,13 @@ void ConsolePane::refreshNewRows() {
     const int count = last - m_lastSeenRow.row();
     m_newRows->setText(count > 0 ? tr("%1 new ↓").arg(TextFormat::number(count))
                                  : tr("Go to end ↓"));
-    m_newRows->setVisible(!m_isAtEnd);
+    const bool isInOrderOfTime =
+        m_table->horizontalHeader()->sortIndicatorSection() < ConsoleRow::ColumnCount;
+    m_newRows->setVisible(!m_isAtEnd && isInOrderOfTime);
 }
 
 ExportTable ConsolePane::exportRows(RowScope which) const {
+    m_model.finishSearch();
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
@@ -304,7 +383,11 @@ QString ConsolePane::selectedText() const {
     copied.row = [&](qsizetype index) {
         QVariantList cells = exported.row(index);
         if (const events::MessageRef message = m_model.at(rows[index]).message()) {
-            cells[textColumn] = formatPayloadLine(*message->payload, message->omitted > 0);
+            cells[textColumn] =
+                formatPayloadLine(*message->payload, message->omitted > 0, m_model.schema());
+            // The text already has their content.
+            cells[exported.fields.indexOf(QStringLiteral("decoded"))].clear();
+            cells[exported.fields.indexOf(QStringLiteral("named"))].clear();
         }
         return cells;
     };
@@ -317,16 +400,30 @@ TablePage::RowContext ConsolePane::rowContext() const {
         return {};
     }
     const ConsoleRow& row = m_model.at(cell.row());
-    return {row.nodes(), row.makeCellTerm(cell.column())};
+    if (cell.column() < ConsoleRow::ColumnCount) {
+        return {row.nodes(), row.makeCellTerm(cell.column())};
+    }
+    const payload::FieldPath& path =
+        m_model.fieldColumns()[static_cast<std::size_t>(cell.column() - ConsoleRow::ColumnCount)];
+    const FieldCell values = row.message() ? row.makeMatcher().readField(path) : std::nullopt;
+    return {row.nodes(),
+            values && !values->empty() ? makeFieldTerm(path, values->front()) : QString()};
 }
 
-void ConsolePane::selectSentMessage(int row) {
+void ConsolePane::selectSentMessage(events::MessageId id) {
     if (!m_isAwaitingSentRow) {
         return;
     }
     m_isAwaitingSentRow = false;
-    selectMessage(row);
-    m_table->scrollToBottom();
+    if (const int row = m_model.findMessageRow(id); row >= 0) {
+        selectMessage(row);
+        m_table->scrollTo(m_table->currentIndex());
+        return;
+    }
+    m_table->clearSelection();
+    m_hiddenSentMessage = id;
+    refresh();
+    Q_EMIT m_inspector->itemSelected();
 }
 
 void ConsolePane::selectMessage(int row) {
@@ -389,7 +486,12 @@ void ConsolePane::announceSelection() {
 }
 
 void ConsolePane::refreshInspector() {
-    const events::MessageRef message = m_model.message(selectedRow());
+    if (m_table->selectionModel()->hasSelection()) {
+        m_hiddenSentMessage = 0;
+    }
+    const events::MessageRef message = m_hiddenSentMessage != 0
+                                           ? m_model.findMessage(m_hiddenSentMessage)
+                                           : m_model.message(selectedRow());
     const bool isCleared = m_inspector->message() && !message;
     m_inspector->setMessage(message);
     Q_EMIT messageSelected(message);
@@ -398,11 +500,17 @@ void ConsolePane::refreshInspector() {
     }
 }
 
-void ConsolePane::refresh() {
-    refreshInspector();
-    refreshNewRows();
-    m_capture->setRelevant(!m_model.hasMessages());
+QStringList ConsolePane::listNotes() const {
     QStringList notes;
+    if (m_model.isSearching()) {
+        notes << tr("Searching…");
+    } else if (const int count = m_model.countUnsearchedMessages(); count > 0) {
+        notes << tr("Not searched (too large or not recorded): %1").arg(TextFormat::number(count));
+    }
+    if (m_model.findMessage(m_hiddenSentMessage) &&
+        m_model.findMessageRow(m_hiddenSentMessage) < 0) {
+        notes << tr("A filter hides the sent message.");
+    }
     if (m_model.historyCount() > 0) {
         notes << tr("Double-click an event to see earlier messages.");
     }
@@ -413,7 +521,14 @@ void ConsolePane::refresh() {
     } else if (m_model.historyCount() >= events::JournalHistory::kMaxEntries) {
         notes << tr("Older rows were discarded.");
     }
-    setTextOrHide(*m_note, notes.join(u' '));
+    return notes;
+}
+
+void ConsolePane::refresh() {
+    refreshInspector();
+    refreshNewRows();
+    m_capture->setRelevant(!m_model.hasMessages());
+    setTextOrHide(*m_note, listNotes().join(u' '));
     m_note->setToolTip(m_note->text());
     const auto isHidingRows = [](const QAction* group) {
         return !group->isChecked() && group->data().toInt() != ConsoleModel::Routine;
@@ -423,7 +538,7 @@ void ConsolePane::refresh() {
     QStringList reasons{tr("No events or messages."), m_capture->scope()};
     reasons.removeAll(QString());
     m_empty->setText(isFiltered ? tr("No rows match the current filters.") : reasons.join(u' '));
-    m_empty->setVisible(m_model.rowCount() == 0);
+    m_empty->setVisible(m_model.rowCount() == 0 && !m_model.isSearching());
 }
 
 /// Esc also reaches the parent, which resets the inspector.

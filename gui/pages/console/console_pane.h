@@ -6,6 +6,7 @@
 #include "engine/monitor/events/journal_entry.h"
 #include "engine/monitor/events/message_record.h"
 #include "engine/monitor/events/traffic_summary.h"
+#include "engine/payload/field_path.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/table_page.h"
 
@@ -17,6 +18,7 @@ namespace swimscope::gui {
 
 class CaptureOffer;
 class ConsoleModel;
+class DecodingModel;
 class MessageInspector;
 
 /// The Console: the list of events and messages above the composer.
@@ -34,6 +36,8 @@ public:
     QTableView& table() { return *m_table; }
     /// Makes the message in this row of the model the current item.
     void selectMessage(int row);
+    /// `model` must outlive the pane.
+    void setDecoding(DecodingModel& model);
     /// Hides what the source does not provide.
     void setCapabilities(const events::Capabilities& capabilities);
     /// Shows the kinds of rows that are shown by default.
@@ -73,6 +77,7 @@ Q_SIGNALS:
     void unlockRequested(SendLock::Remedy remedy);
     /// Emitted to show the packets that carried `message`.
     void packetsRequested(const events::MessageRecord& message);
+    void effectRequested(const swimscope::events::MessageRef& message);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -85,7 +90,12 @@ private:
     void followNewRows();
     void markRowsSeen();
     void refreshNewRows();
-    void selectSentMessage(int row);
+    void makeColumnHeader();
+    void showColumnHeader();
+    void showColumnMenu(DecodingModel& model, const QPoint& position);
+    void plotField(const payload::FieldPath& path);
+    void selectSentMessage(events::MessageId id);
+    QStringList listNotes() const;
     void activateCurrentRow();
     void applyFilter();
     /// Returns -1 unless exactly one row is selected.
@@ -110,6 +120,8 @@ private:
     QWidget* m_latest;
     /// True from a send until its row appears. That row is then selected to show its results.
     bool m_isAwaitingSentRow = false;
+    /// The sent message that the inspector shows although it has no row, or 0.
+    events::MessageId m_hiddenSentMessage = 0;
     /// The rows after this one count as new.
     QPersistentModelIndex m_lastSeenRow;
     bool m_isAtEnd = true;

@@ -12,6 +12,7 @@
 #include "gui/pages/console/composer_form.h"
 #include "gui/pages/console/composer_note.h"
 #include "gui/pages/console/delivery_box.h"
+#include "gui/pages/console/new_message_menu.h"
 #include "gui/pages/console/payload_editor.h"
 #include "gui/pages/console/saved_message_menu.h"
 #include "gui/pages/console/serf_fields.h"
@@ -37,6 +38,7 @@ MessageComposer::MessageComposer(QWidget* parent) : QFrame(parent) {
     m_form =
         new ComposerForm({m_delivery, m_recipients, m_serfFields->nameField(), m_editor}, this);
     makeSavedMenu();
+    makeNewMessageMenu();
     makeSendButtons();
     m_lockReason = makeParagraph(this, QStringLiteral("composerLock"), FontRole::Body, "secondary");
     m_lockReason->setFocusPolicy(Qt::ClickFocus);
@@ -109,6 +111,9 @@ void MessageComposer::makeSavedMenu() {
             return std::nullopt;
         }
         SavedMessage saved{.name = {}, .message = current.message, .scope = m_findScope()};
+        if (m_editor->usesSendTime()) {
+            saved.input = m_editor->input();
+        }
         if (hasRecipientList(current.message.delivery)) {
             saved.recipients = m_recipients->entries();
         }
@@ -126,6 +131,22 @@ void MessageComposer::makeSavedMenu() {
             &MessageComposer::loadSavedMessage);
 }
 
+void MessageComposer::makeNewMessageMenu() {
+    m_newMenu = new NewMessageMenu(this);
+    m_form->newMessageButton().setMenu(m_newMenu);
+    connect(m_newMenu, &NewMessageMenu::messageChosen, this, [this](const std::string& text) {
+        m_form->expand();
+        m_editor->replaceInput({.syntax = payload::PayloadSource::Syntax::Protobuf, .text = text});
+        m_editor->textEdit().setFocus();
+    });
+}
+
+void MessageComposer::setSchema(const payload::SchemaRef& schema) {
+    m_newMenu->setSchema(schema);
+    m_form->newMessageButton().setVisible(schema && !schema->listTypes().empty());
+    m_editor->setSchema({schema});
+}
+
 void MessageComposer::makeSendButtons() {
     m_unlock = makeButton(this, QStringLiteral("unlockButton"));
     m_send = makeButton(this, QStringLiteral("sendButton"), "primary");
@@ -139,10 +160,12 @@ void MessageComposer::makeSendButtons() {
 
 void MessageComposer::loadSavedMessage(const SavedMessage& saved) {
     m_savedPayload = saved.message.payload;
+    m_savedInput = saved.input;
     showOptionsForPayload(saved.message.payload);
     const bool isSameCluster = saved.scope.matches(m_findScope());
     m_withheldRecipients = isSameCluster ? QList<RecipientEntry>() : saved.recipients;
-    replaceDraft(saved.message, isSameCluster ? saved.recipients : QList<RecipientEntry>());
+    replaceDraft(saved.message, isSameCluster ? saved.recipients : QList<RecipientEntry>(),
+                 saved.input);
     refresh();
     setFocus();
 }
@@ -192,7 +215,8 @@ void MessageComposer::setMessage(const OutgoingMessage& message) {
 }
 
 void MessageComposer::replaceDraft(const OutgoingMessage& message,
-                                   const std::optional<QList<RecipientEntry>>& entries) {
+                                   const std::optional<QList<RecipientEntry>>& entries,
+                                   const std::optional<payload::PayloadSource>& input) {
     // Undo must also restore the recipients, or the old payload would be sent to the new ones.
     const auto restore = [this, previous = draft().message,
                           previousEntries = m_recipients->entries()] {
@@ -206,7 +230,11 @@ void MessageComposer::replaceDraft(const OutgoingMessage& message,
         }
     };
     apply();
-    m_editor->replacePayload(message.payload, restore, apply);
+    if (input) {
+        m_editor->replaceInput(*input, restore, apply);
+    } else {
+        m_editor->replacePayload(message.payload, restore, apply);
+    }
 }
 
 void MessageComposer::setDestination(const OutgoingMessage& message) {
@@ -222,7 +250,7 @@ void MessageComposer::setDestination(const OutgoingMessage& message) {
 }
 
 void MessageComposer::showOptionsForPayload(const QByteArray& payload) {
-    if (payload::toJsonSource(toBytesView(payload))) {
+    if (payload::toJsonSource(toBytesView(payload), m_editor->schema())) {
         m_form->optionsButton().setChecked(true);
     }
 }
@@ -419,8 +447,9 @@ void MessageComposer::refreshNote(const MessageDraft& current, const QString& er
 }
 
 bool MessageComposer::awaitsRecipients(const MessageDraft& current) const {
-    return current.message.wasSeen && hasRecipientList(current.message.delivery) &&
-           m_recipients->isEmpty();
+    const bool isSaved =
+        current.message.wasSeen || (m_savedInput && m_savedInput == m_editor->input());
+    return isSaved && hasRecipientList(current.message.delivery) && m_recipients->isEmpty();
 }
 
 QString MessageComposer::findWarning(const MessageDraft& current) const {

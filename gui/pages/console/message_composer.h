@@ -22,6 +22,7 @@ namespace swimscope::gui {
 class ComposerForm;
 class ComposerNote;
 class DeliveryBox;
+class NewMessageMenu;
 class PayloadEditor;
 class SavedMessageMenu;
 class SerfFields;
@@ -67,6 +68,8 @@ public:
     /// Sets the locks of direct and of gossiped messages. Nullopt allows sending.
     void setLocks(const std::optional<SendLock>& direct, const std::optional<SendLock>& gossip);
     bool isLockedPermanently() const { return m_locks.isPermanent(); }
+    /// Lets the payload have field names, and offers *New message*.
+    void setSchema(const payload::SchemaRef& schema);
     void setSendContext(const events::SendContext& context);
     /// Returns why the draft cannot be sent, or an empty string if it can.
     QString validationError() const;
@@ -92,12 +95,15 @@ private:
     void connectFields();
     void makeOptionsRow();
     void makeSavedMenu();
+    void makeNewMessageMenu();
     void makeSendButtons();
 
     void loadSavedMessage(const SavedMessage& saved);
-    /// Like setMessage(). If `entries` is set, it replaces the nodes of `message`.
+    /// Like setMessage(). If `entries` is set, it replaces the nodes of `message`, and `input` its
+    /// payload.
     void replaceDraft(const OutgoingMessage& message,
-                      const std::optional<QList<RecipientEntry>>& entries);
+                      const std::optional<QList<RecipientEntry>>& entries,
+                      const std::optional<payload::PayloadSource>& input = std::nullopt);
     /// Applies all of `message` except its payload.
     void setDestination(const OutgoingMessage& message);
     void showOptionsForPayload(const QByteArray& payload);
@@ -127,6 +133,7 @@ private:
     DeliveryBox* m_delivery;
     QWidget* m_options;
     SavedMessageMenu* m_savedMenu;
+    NewMessageMenu* m_newMenu;
     QCheckBox* m_envelope;
     SerfFields* m_serfFields;
     PayloadEditor* m_editor;
@@ -139,6 +146,7 @@ private:
     bool m_isRecipientSuggested = false;
     /// The payload of the saved message that was loaded last.
     std::optional<QByteArray> m_savedPayload;
+    std::optional<payload::PayloadSource> m_savedInput;
     /// The recipients of that message, if it may have been saved in another cluster.
     QList<RecipientEntry> m_withheldRecipients;
     std::function<RecipientScope()> m_findScope = [] { return RecipientScope(); };

@@ -1,5 +1,6 @@
 #include "gui/pages/console/message_inspector.h"
 
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -10,11 +11,13 @@
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/saved_messages.h"
 #include "gui/models/logs/console_model.h"
+#include "gui/models/payload/field_cell.h"
 #include "gui/models/storage/files.h"
 #include "gui/pages/capture_offer.h"
 #include "gui/pages/console/delivery_view.h"
 #include "gui/pages/console/message_composer.h"
 #include "gui/pages/payload/payload_view.h"
+#include "gui/pages/row_menu.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/confirm_dialog.h"
 #include "gui/widgets/disabled_reason.h"
@@ -64,6 +67,11 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
     m_details =
         new WrappingLabel(body, QStringLiteral("messageDetails"), FontRole::Small, "secondary");
     m_resendToUnknown = makeButton(body, QStringLiteral("resendToUnknownButton"));
+    m_checkEffect = makeButton(body, QStringLiteral("checkEffectButton"));
+    m_checkEffect->setText(tr("Check effect"));
+    m_checkEffect->setToolTip(
+        tr("Poll the recipients, and compare their application state with the last poll before the "
+           "send"));
     m_delivery = new DeliveryView(m_resendToUnknown, body);
     m_capture = new CaptureOffer(body, QStringLiteral("messageCapture"), QBoxLayout::TopToBottom);
     // The scroll area sums the size hints, and the editor's hint is zero. The hint of a layout
@@ -79,6 +87,8 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
                           makeRowLayout(nullptr, {{heading, 1}, m_payload->toolBar()}),
                           {payload, 1},
                           m_details,
+                          {m_payload->decodeAsButton(), 0, Qt::AlignLeft},
+                          {m_checkEffect, 0, Qt::AlignLeft},
                           Spacing{12},
                           m_delivery,
                           Spacing{6},
@@ -99,6 +109,33 @@ MessageInspector::MessageInspector(const ConsoleModel& console, MessageComposer&
     });
     connect(&composer, &MessageComposer::conditionsChanged, this,
             &MessageInspector::refreshButtons);
+    connect(m_checkEffect, &QPushButton::clicked, this, [this] {
+        if (const events::MessageRef shown = m_message) {
+            Q_EMIT effectRequested(shown);
+        }
+    });
+    connect(m_payload, &PayloadView::fieldMenuAboutToShow, this, &MessageInspector::fillFieldMenu);
+    connect(m_payload, &PayloadView::decoded, this, [this] {
+        if (m_message) {
+            m_details->setText(describePayload());
+        }
+    });
+}
+
+void MessageInspector::setDecoding(DecodingModel& model) {
+    m_payload->setDecoding(model);
+}
+
+void MessageInspector::fillFieldMenu(QMenu& menu, const payload::LocatedField& field) {
+    const QString term = makeFieldTerm(field.path, field.value);
+    menu.addAction(tr("Filter by %1").arg(RowMenu::toItemText(menu, term)), this, [this, term] {
+        Q_EMIT pageRequested();
+        Q_EMIT filterRequested(term);
+    });
+    m_payload->addColumnAction(menu, field.path);
+    if (field.value && field.value->number) {
+        menu.addAction(tr("Plot"), this, [this, path = field.path] { Q_EMIT plotRequested(path); });
+    }
 }
 
 QWidget* MessageInspector::makeButtons() {
@@ -233,13 +270,13 @@ QString MessageInspector::describePayload() const {
 void MessageInspector::refresh() {
     m_title->setText(formatMessageTitle(*m_message));
     m_origin->setText(describeOrigin());
+    m_payload->setShortened(m_message->omitted > 0);
     m_payload->setPayload(
         toByteArray(*m_message->payload),
         m_message->size() > 0
             ? tr("Not recorded. Select “Store message payloads” in History settings.")
             : tr("Empty"),
         {}, m_message->header->productId);
-    m_payload->setShortened(m_message->omitted > 0);
     m_payload->toolBar()->setVisible(!m_message->payload->empty());
     m_details->setText(describePayload());
     m_delivery->setMessage(*m_message, m_console);
@@ -282,6 +319,10 @@ void MessageInspector::refreshButtons() {
     m_resendToUnknown->setVisible(canFollowUp);
 
     const bool hasComposer = !m_composer.isHidden() && !m_composer.isLockedPermanently();
+    const bool reachesDelegate =
+        isDirectDelivery(m_message->delivery) || m_message->delivery == events::Delivery::Broadcast;
+    const bool wasSent = m_message->isOutgoing() && m_message->error.empty();
+    m_checkEffect->setVisible(hasComposer && wasSent && reachesDelegate);
     const OutgoingMessage content = OutgoingMessage::fromRecord(*m_message);
     const QString incomplete =
         reasonIf(m_message->omitted > 0, tr("The complete payload is not available"));

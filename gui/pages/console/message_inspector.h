@@ -1,9 +1,11 @@
 #pragma once
 
 #include "engine/monitor/events/message_record.h"
+#include "engine/payload/field_values.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;
+class QMenu;
 class QPushButton;
 class QScrollArea;
 
@@ -11,6 +13,7 @@ namespace swimscope::gui {
 
 class CaptureOffer;
 class ConsoleModel;
+class DecodingModel;
 class DeliveryView;
 class MessageComposer;
 class PayloadView;
@@ -28,11 +31,16 @@ public:
     void setMessage(const events::MessageRef& message);
     /// Sets the action that is offered for a gossiped message without a path.
     void setCaptureAction(QAction& action);
+    void setDecoding(DecodingModel& model);
 
 Q_SIGNALS:
     void packetsRequested(const events::MessageRecord& message);
+    void effectRequested(const swimscope::events::MessageRef& message);
+    void filterRequested(const QString& term);
+    void plotRequested(const swimscope::payload::FieldPath& path);
 
 private:
+    void fillFieldMenu(QMenu& menu, const payload::LocatedField& field);
     QWidget* makeButtons();
     void refreshCaptureOffer();
     void replyOrResend();
@@ -57,6 +65,7 @@ private:
     QLabel* m_details;
     DeliveryView* m_delivery;
     QPushButton* m_resendToUnknown;
+    QPushButton* m_checkEffect;
     CaptureOffer* m_capture;
     events::MessageRef m_message;
 };

@@ -222,7 +222,26 @@ bool PayloadEditor::isDocument() const {
 
 bool PayloadEditor::isGuess() const {
     const bool isReceived = m_view == Json && !m_shown.sample.empty() && !m_shown.text.empty();
-    return isReceived && (m_shown.typeByte || m_shown.syntax == Source::Syntax::Protobuf);
+    const bool isProtobuf = m_shown.syntax == Source::Syntax::Protobuf;
+    if (isProtobuf && m_schema.findAssignedType(m_shown.typeByte) != nullptr) {
+        return false;
+    }
+    return isReceived && (m_shown.typeByte || isProtobuf);
+}
+
+void PayloadEditor::setSchema(payload::PayloadSchema schema) {
+    m_schema = std::move(schema);
+    for (Content& reading : m_readings) {
+        reading = encodeInput(*reading.source);
+    }
+    if (m_file) {
+        m_file->setSchema(m_schema);
+        showFile();
+    } else if (m_content.source) {
+        m_content = encodeInput(*m_content.source);
+        markError(m_content.errorOffset);
+        refresh();
+    }
 }
 
 void PayloadEditor::showContextMenu(const QPoint& position) {
@@ -251,14 +270,15 @@ bool PayloadEditor::addsEncoding() const {
 
 QString PayloadEditor::addFormatToCopy(const QString& text) const {
     const bool isReceivedJson = m_usesFieldNotation && m_view == Json && !m_shown.sample.empty();
-    if (!m_content.error.isEmpty() || !(addsEncoding() || isReceivedJson)) {
+    const bool hasFixedBytes = m_content.error.isEmpty() && !m_content.usesSendTime;
+    if (!hasFixedBytes || !(addsEncoding() || isReceivedJson)) {
         return text;
     }
     // The indentation of JSON would become part of the payload.
     const bool isIndented = m_shown.syntax != Source::Syntax::Json && text.contains(u'\n');
     const auto layout = isIndented ? json::Layout::Indented : json::Layout::Compact;
     return QString::fromStdString(
-        payload::toSelfContainedText(toBytesView(m_content.bytes), layout));
+        payload::toSelfContainedText(toBytesView(m_content.bytes), layout, m_schema));
 }
 
 bool PayloadEditor::pasteAsNewPayload(const QString& text) {
@@ -266,14 +286,14 @@ bool PayloadEditor::pasteAsNewPayload(const QString& text) {
     if (!addsEncoding() || m_shown.sample.empty() || !isLiteralText(bytes)) {
         return false;
     }
-    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes)));
+    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes), m_schema));
     replaceContent({.bytes = bytes, .source = source}, nullptr);
     return true;
 }
 
 void PayloadEditor::showReading(const Source& source) {
     const int position = m_text->verticalScrollBar()->value();
-    m_content.source = m_isExpanded ? payload::indentSource(source) : source;
+    m_content.source = m_isExpanded ? payload::indentSource(source, m_schema) : source;
     showSource(*m_content.source);
     m_text->verticalScrollBar()->setValue(position);
 }
@@ -292,7 +312,7 @@ PayloadEditor::Source PayloadEditor::prepareSource(const Source& source) const {
     if (!shown || shown->syntax != source.syntax || shown->typeByte != source.typeByte) {
         shown = source;
     }
-    return m_isExpanded ? payload::indentSource(*shown) : *shown;
+    return m_isExpanded ? payload::indentSource(*shown, m_schema) : *shown;
 }
 
 void PayloadEditor::decodeAs(const Source& source) {
@@ -355,7 +375,12 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
             content.namedSyntax = read->syntax;
         }
     }
-    if (const auto encoded = payload::encodePayload(source)) {
+    // Peers compare the time with their real clocks, whatever the window shows.
+    const auto sendTime = m_usesFieldNotation
+                              ? std::optional<base::WallTime>(std::chrono::system_clock::now())
+                              : std::nullopt;
+    if (const auto encoded = payload::encodePayload(source, m_schema, sendTime)) {
+        content.usesSendTime = encoded->usesSendTime;
         content.bytes = toByteArray(encoded->bytes);
         content.warning = translatePhrase(encoded->warning);
     } else {
@@ -413,6 +438,9 @@ std::optional<QByteArray> PayloadEditor::payload() const {
         const PayloadFile::Content& file = m_file->read();
         return file.error.isEmpty() ? std::optional(file.bytes) : std::nullopt;
     }
+    if (m_content.usesSendTime) {
+        return encodeInput(*m_content.source).bytes;
+    }
     return m_content.error.isEmpty() ? std::optional(m_content.bytes) : std::nullopt;
 }
 
@@ -423,7 +451,7 @@ QString PayloadEditor::inputError() const {
 void PayloadEditor::setPayload(const QByteArray& bytes) {
     m_content = {.bytes = bytes};
     m_text->verticalScrollBar()->setValue(0);
-    showReading(prepareSource(payload::toReadableSource(toBytesView(bytes))));
+    showReading(prepareSource(payload::toReadableSource(toBytesView(bytes), m_schema)));
 }
 
 void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
@@ -432,9 +460,20 @@ void PayloadEditor::replacePayload(const QByteArray& bytes, std::function<void()
         setPayload(bytes);
         return;
     }
-    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes)));
+    const Source source = prepareSource(payload::toReadableSource(toBytesView(bytes), m_schema));
     replaceContent({.bytes = bytes, .source = source},
                    std::make_unique<UndoCallbacks>(std::move(onUndo), std::move(onRedo)));
+    m_text->moveCursor(QTextCursor::Start);
+}
+
+void PayloadEditor::replaceInput(const Source& source, std::function<void()> onUndo,
+                                 std::function<void()> onRedo) {
+    if (m_view == File || m_shown.text.empty()) {
+        setInput(source);
+    } else {
+        replaceContent(encodeInput(source),
+                       std::make_unique<UndoCallbacks>(std::move(onUndo), std::move(onRedo)));
+    }
     m_text->moveCursor(QTextCursor::Start);
 }
 
@@ -471,6 +510,7 @@ void PayloadEditor::loadFile(const QString& path) {
         m_contentBeforeFile = m_content;
     }
     m_file = std::make_unique<PayloadFile>(path, m_usesFieldNotation);
+    m_file->setSchema(m_schema);
     m_sendFileAsText->setChecked(false);
     m_view = File;
     m_fileTimer->start();
@@ -496,6 +536,9 @@ void PayloadEditor::pollFile() {
 
 void PayloadEditor::removeFile() {
     m_content = std::exchange(m_contentBeforeFile, Content());
+    if (m_schema.schema && m_content.source) {
+        m_content = encodeInput(*m_content.source);
+    }
     m_view = viewOf(m_shown);
     refresh();
     m_text->setFocus();
@@ -534,7 +577,7 @@ std::optional<PayloadEditor::Source> PayloadEditor::findSource(View view) const 
         return Source{.syntax = view == Text ? Source::Syntax::Text : Source::Syntax::Json,
                       .typeByte = edited->typeByte};
     }
-    return view == Text ? payload::toTextSource(bytes) : payload::toJsonSource(bytes);
+    return view == Text ? payload::toTextSource(bytes) : payload::toJsonSource(bytes, m_schema);
 }
 
 QString PayloadEditor::checkView(View view) const {

@@ -44,6 +44,9 @@ public:
     void useInlineLayout();
     /// Shows the tree of a payload instead of its outer form, and accepts self-contained text.
     void useFieldNotation() { m_usesFieldNotation = true; }
+    /// Encodes the input again with the field names of `schema`.
+    void setSchema(payload::PayloadSchema schema);
+    const payload::PayloadSchema& schema() const { return m_schema; }
     /// Lets the inline layout grow to a third of the window, and indents a received payload.
     void setExpanded(bool isExpanded);
     /// Returns true if the editor needs its own row: for a file, or while it is expanded.
@@ -58,6 +61,7 @@ public:
     /// the only such option.
     bool hasEncodingOptions() const;
     /// Returns the payload, or nullopt if the input is invalid. inputError() then gives the reason.
+    /// `now()` is the time of this call.
     std::optional<QByteArray> payload() const;
     QString inputError() const;
     /// Shows `bytes` in the most readable view.
@@ -69,6 +73,12 @@ public:
     /// equals setPayload(): it clears the undo history, and neither callback is ever called.
     void replacePayload(const QByteArray& bytes, std::function<void()> onUndo,
                         std::function<void()> onRedo);
+    /// Like replacePayload(), for input that need not be valid.
+    void replaceInput(
+        const payload::PayloadSource& source, std::function<void()> onUndo = [] {},
+        std::function<void()> onRedo = [] {});
+    /// Returns true if input() has `now()`, which its bytes would lose.
+    bool usesSendTime() const { return m_content.usesSendTime; }
     /// Returns the input with its format. Nullopt for a file.
     const std::optional<payload::PayloadSource>& input() const { return m_content.source; }
     void setInput(const payload::PayloadSource& source);
@@ -101,6 +111,7 @@ private:
         std::optional<Source::Syntax> namedSyntax{};
         /// The position of the error in the text, in bytes.
         std::optional<std::size_t> errorOffset{};
+        bool usesSendTime = false;
     };
 
     static View viewOf(const Source& source);
@@ -160,6 +171,7 @@ private:
     QTimer* m_fileTimer;
     QLabel* m_errorLabel;
 
+    payload::PayloadSchema m_schema;
     View m_view = Text;
     /// The state of the text pane, to which an edit is compared.
     Source m_shown;

@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <chrono>
 #include <string>
 #include <utility>
 
@@ -15,7 +16,8 @@ namespace {
 /// memberlist's limit for a TCP message.
 constexpr qint64 kMaxPayloadFileBytes = 20 << 20;
 
-PayloadFile::Content encodeFileNotation(const QByteArray& bytes) {
+PayloadFile::Content encodeFileNotation(const QByteArray& bytes,
+                                        const payload::PayloadSchema& schema) {
     const std::string text = bytes.toStdString();
     const auto source = payload::readPayloadSource(text);
     if (!source) {
@@ -24,11 +26,14 @@ PayloadFile::Content encodeFileNotation(const QByteArray& bytes) {
     if (source->syntax == payload::PayloadSource::Syntax::Text && source->text == text) {
         return {.bytes = bytes};
     }
-    const auto encoded = payload::encodePayload(*source);
+    const auto encoded = payload::encodePayload(*source, schema, std::chrono::system_clock::now());
     if (!encoded) {
         return {.error = translatePhrase(encoded.error().text), .hasNotation = true};
     }
-    return {.bytes = toByteArray(encoded->bytes), .hasNotation = true, .format = source->syntax};
+    return {.bytes = toByteArray(encoded->bytes),
+            .hasNotation = true,
+            .format = source->syntax,
+            .usesSendTime = encoded->usesSendTime};
 }
 
 }  // namespace
@@ -50,13 +55,13 @@ const PayloadFile::Content& PayloadFile::read() {
     const Stamp stamp{.size = info.size(),
                       .modified = info.lastModified(),
                       .metadataChanged = info.metadataChangeTime()};
-    if (m_stamp == stamp) {
+    if (m_stamp == stamp && !m_content.usesSendTime) {
         return m_content;
     }
     m_stamp = stamp;
     m_content = readBytes();
     if (m_acceptsNotation && !m_isLiteral && m_content.error.isEmpty()) {
-        m_content = encodeFileNotation(m_content.bytes);
+        m_content = encodeFileNotation(m_content.bytes, m_schema);
     }
     return m_content;
 }

@@ -5,6 +5,7 @@
 #include <QDateTime>
 #include <QString>
 #include <optional>
+#include <utility>
 
 #include "engine/payload/payload_source.h"
 
@@ -23,6 +24,8 @@ public:
         bool hasNotation = false;
         /// The format in which that notation was encoded.
         std::optional<payload::PayloadSource::Syntax> format{};
+        /// True if the bytes have the time at which they were read.
+        bool usesSendTime = false;
     };
 
     /// With `acceptsNotation`, the file is read as `send` reads its standard input. Otherwise its
@@ -31,6 +34,10 @@ public:
 
     /// Returns the name without the folder.
     QString name() const;
+    void setSchema(payload::PayloadSchema schema) {
+        m_schema = std::move(schema);
+        m_stamp.reset();
+    }
     /// Makes the bytes of the file the payload, as `--format text` does.
     void setLiteral(bool isLiteral);
     /// Reads the file if it has changed. The result is valid until the next call.
@@ -50,6 +57,7 @@ private:
 
     QString m_path;
     bool m_acceptsNotation;
+    payload::PayloadSchema m_schema;
     bool m_isLiteral = false;
     /// Unset until the file has been read with the current options.
     std::optional<Stamp> m_stamp;

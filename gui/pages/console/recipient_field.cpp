@@ -11,7 +11,7 @@
 #include <algorithm>
 
 #include "gui/models/common/text_format.h"
-#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/filter/filter.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/disabled_reason.h"
 #include "gui/widgets/style/state_glyph.h"
@@ -212,11 +212,11 @@ RecipientField::Entry RecipientField::parseEntry(const QString& text) const {
         }
     }
     // Free text is not accepted as a filter, because "db-1" would also select db-10.
-    const FilterTokens parsed = tokenizeFilter(text, FieldSyntax::TagKeys);
+    const filter::FilterTokens parsed =
+        filter::tokenizeFilter(text.toStdString(), FieldSyntax::TagKeys);
+    const auto hasField = [](const filter::FilterToken& token) { return !token.field.empty(); };
     const bool isFilter =
-        !parsed.error.isEmpty() || std::ranges::any_of(parsed.tokens, [](const FilterToken& token) {
-            return !token.field.isEmpty();
-        });
+        !parsed.error.message.empty() || std::ranges::any_of(parsed.tokens, hasField);
     return {isFilter && !m_known.contains(NodeName::fromUserInput(text)) ? Entry::Kind::Filter
                                                                          : Entry::Kind::Node,
             text};

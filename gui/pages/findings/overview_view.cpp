@@ -281,10 +281,16 @@ bool OverviewView::hasTraffic() const {
            capture.traffic != events::TrafficSummary();
 }
 
+void OverviewView::setSchema(payload::SchemaRef schema) {
+    m_schema = std::move(schema);
+    showTraffic();
+}
+
 void OverviewView::showTraffic() {
     const events::CaptureState& capture = m_session.capture();
     m_traffic->setVisible(hasTraffic());
-    m_trafficTable->setRows(events::tabulateTraffic(capture.traffic, capture.droppedCount));
+    m_trafficTable->setRows(
+        events::tabulateTraffic(capture.traffic, capture.droppedCount, m_schema));
     m_saveCapture->setVisible(m_saveAction != nullptr && m_saveAction->isEnabled());
 }
 

@@ -3,6 +3,7 @@
 #include <QList>
 
 #include "engine/monitor/events/traffic_summary.h"
+#include "engine/payload/schema.h"
 #include "gui/pages/inspector/inspector_view.h"
 
 class QLabel;
@@ -27,6 +28,8 @@ public:
     /// The models must outlive the view.
     OverviewView(const FindingsModel& findings, const SessionStatus& session,
                  QWidget* parent = nullptr);
+    /// Names the kinds of messages in the summary of a capture.
+    void setSchema(payload::SchemaRef schema);
     /// Sets the action that is offered below the summary of a capture while it is enabled.
     void setSaveCaptureAction(QAction& action);
     /// Sets the action that is offered below the check of UDP while it is enabled.
@@ -69,6 +72,7 @@ private:
 
     const FindingsModel& m_findings;
     const SessionStatus& m_session;
+    payload::SchemaRef m_schema;
     QLabel* m_summary;
     ListSection* m_advice;
     QPushButton* m_evidence;

@@ -9,6 +9,7 @@
 
 #include "gui/models/logs/console_model.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/compare/compare_page.h"
@@ -82,6 +83,13 @@ SessionPages::SessionPages(const PageModels& models, QWidget* parent)
     connect(m_overview, &OverviewView::findingRequested, this, &SessionPages::findingRequested);
     connect(m_overview, &OverviewView::listRequested, this, &SessionPages::incidentListRequested);
     connectSelection();
+
+    DecodingModel& decoding = models.decoding;
+    nodes().setDecoding(decoding);
+    messages().setDecoding(decoding);
+    m_compare->state().setDecoding(decoding);
+    connect(&decoding, &DecodingModel::schemaChanged, m_overview,
+            [this, &decoding] { m_overview->setSchema(decoding.schema()); });
 }
 
 void SessionPages::connectSelection() {

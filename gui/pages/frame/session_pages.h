@@ -11,6 +11,7 @@ class QStackedWidget;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class ClusterPage;
 class ComparePage;
 class Inspector;
@@ -42,6 +43,7 @@ struct PageModels {
     PacketLogModel& packets;
     const SessionStatus& status;
     HistoryModel& history;
+    DecodingModel& decoding;
 };
 
 /// Central area of the window during a session: the current page and the inspector. It

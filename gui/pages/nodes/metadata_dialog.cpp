@@ -64,6 +64,10 @@ void MetadataDialog::apply(bool isConfirmed) {
     Q_EMIT applyRequested(*meta, isConfirmed);
 }
 
+void MetadataDialog::useSchema(const payload::SchemaRef& schema) {
+    m_editor->useSchema({schema, payload::PayloadRole::Meta});
+}
+
 void MetadataDialog::showFailure(const QString& text, bool canConfirm) {
     setEditable(true);
     m_editor->textEdit().setFocus();

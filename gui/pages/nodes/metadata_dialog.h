@@ -3,6 +3,7 @@
 #include <QDialog>
 
 #include "engine/common/base/bytes.h"
+#include "engine/payload/schema.h"
 
 class QLabel;
 class QPushButton;
@@ -20,6 +21,7 @@ public:
     /// `meta` is the current metadata. See MetadataEditor for `isSerf`.
     MetadataDialog(base::BytesView meta, bool isSerf, QWidget* parent = nullptr);
 
+    void useSchema(const payload::SchemaRef& schema);
     /// Shows why the edit has failed. With `canConfirm`, `text` names risks that the user can
     /// accept until the input changes.
     void showFailure(const QString& text, bool canConfirm);

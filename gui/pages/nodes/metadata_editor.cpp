@@ -33,10 +33,18 @@ MetadataEditor::MetadataEditor(QWidget* parent, const QString& name, const QStri
         m_hasTagLines = loadTags();
     }
     if (!m_hasTagLines) {
+        useFieldNotation();
         setPayload(toByteArray(initial));
     }
     connect(this, &PayloadEditor::changed, this, &MetadataEditor::validate);
     validate();
+}
+
+void MetadataEditor::useSchema(const payload::PayloadSchema& schema) {
+    if (schema.schema && !m_hasTagLines) {
+        setSchema(schema);
+        setPayload(toByteArray(m_initial));
+    }
 }
 
 void MetadataEditor::setBytes(const base::Bytes& bytes) {

@@ -17,6 +17,8 @@ public:
     MetadataEditor(QWidget* parent, const QString& name, const QString& title,
                    base::BytesView initial, bool isSerf);
 
+    /// Shows the initial payload with the field names of `schema`. Call it before any edit.
+    void useSchema(const payload::PayloadSchema& schema);
     /// Replaces the input, as an edit by the user does.
     void setBytes(const base::Bytes& bytes);
     /// Returns at most 512 bytes, or nullopt if the input is unchanged or invalid.

@@ -84,6 +84,10 @@ QString NodeDetailsView::describeState(const NodeRecord& record) const {
     return format.arg(state).arg(record.agreeingCount()).arg(record.observerCount());
 }
 
+void NodeDetailsView::setDecoding(DecodingModel& model) {
+    m_body->setDecoding(model);
+}
+
 LocalNodeSection& NodeDetailsView::localNode() const {
     return m_body->localNode();
 }

@@ -12,6 +12,7 @@ class QToolButton;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class GlyphLabel;
 class HistoryModel;
 class LocalNodeSection;
@@ -30,6 +31,8 @@ public:
     void setHistory(HistoryModel& history);
     void setNode(const std::optional<NodeName>& name);
     std::optional<NodeName> node() const { return m_node; }
+    /// `model` must outlive the widget.
+    void setDecoding(DecodingModel& model);
     LocalNodeSection& localNode() const;
     /// Binds the buttons, which are hidden for the local node.
     void setActions(QAction& ping, QAction& message);

@@ -1,12 +1,14 @@
 #include "gui/pages/nodes/node_properties.h"
 
 #include <QLabel>
+#include <QPushButton>
 
 #include "engine/node/app_protocols/serf/coordinate.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/nodes/node_text.h"
 #include "gui/models/nodes/tag_statistics.h"
+#include "gui/pages/payload/decode_as_dialog.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/property_grid.h"
 #include "gui/widgets/widget_kit.h"
@@ -22,7 +24,7 @@ QString metadataText(const NodeRecord& record) {
         return NodeProperties::tr("unknown");
     }
     return record.meta().empty() ? NodeProperties::tr("none")
-                                 : TextFormat::metadata(record.meta(), kMaxChars);
+                                 : TextFormat::metadata(record.meta(), kMaxChars, record.schema);
 }
 
 QString metadataTitle(const NodeRecord& record) {
@@ -47,12 +49,12 @@ QString undecodedStateText(const NodeRecord& record) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString ackPayloadText(base::BytesView payload) {
+QString ackPayloadText(base::BytesView payload, const payload::SchemaRef& schema) {
     constexpr int kMaxChars = 512;
     if (app_protocols::decodeAckPayload(payload)) {
         return NodeProperties::tr("Serf network coordinate");
     }
-    return TextFormat::preview(payload, kMaxChars);
+    return TextFormat::preview(payload, kMaxChars, {schema, payload::PayloadRole::Ack});
 }
 
 }  // namespace
@@ -71,8 +73,41 @@ NodeProperties::NodeProperties(QWidget* parent) : QWidget(parent) {
          QStringLiteral("nodeIncarnation"), QStringLiteral("suspectedByValue"),
          QStringLiteral("protocolValue"), QStringLiteral("delegateValue"),
          QStringLiteral("ackPayloadValue"), QStringLiteral("undecodedValue")});
-    makeColumnLayout(this, {m_metaTitle, m_rawMeta, m_tags, Spacing{10}, title, m_properties},
+    makeOffer(m_metaOffer, "decodeMetaButton", tr("Decode the metadata as…"),
+              payload::PayloadRole::Meta);
+    makeOffer(m_ackOffer, "decodeAckButton", tr("Decode the ack payload as…"),
+              payload::PayloadRole::Ack);
+    makeColumnLayout(this,
+                     {m_metaTitle,
+                      m_rawMeta,
+                      m_tags,
+                      {m_metaOffer.button, 0, Qt::AlignLeft},
+                      Spacing{10},
+                      title,
+                      m_properties,
+                      {m_ackOffer.button, 0, Qt::AlignLeft}},
                      {.spacing = 6});
+}
+
+void NodeProperties::setDecoding(DecodingModel& model) {
+    m_decoding = &model;
+}
+
+void NodeProperties::makeOffer(DecodeOffer& offer, const char* name, const QString& text,
+                               payload::PayloadRole role) {
+    offer.button = makeButton(this, QLatin1String(name), "link");
+    offer.button->setFont(fontForRole(FontRole::Small));
+    offer.button->setText(text);
+    offer.button->hide();
+    connect(offer.button, &QPushButton::clicked, this, [this, &offer, role] {
+        DecodeAsDialog::openFor(*m_decoding, offer.bytes, role, *this);
+    });
+}
+
+void NodeProperties::showOffer(DecodeOffer& offer, base::BytesView bytes,
+                               const payload::PayloadSchema& schema) {
+    offer.bytes = base::toBytes(bytes);
+    offer.button->setVisible(m_decoding != nullptr && mayBeProtobuf(bytes, schema));
 }
 
 void NodeProperties::showRecord(const NodeRecord& record, const TagStatistics& statistics) {
@@ -100,7 +135,9 @@ void NodeProperties::showRecord(const NodeRecord& record, const TagStatistics& s
     };
     addRow(tr("Protocol"), formatVersion(versions.pCur, versions.pMin, versions.pMax));
     addRow(tr("Delegate"), formatVersion(versions.dCur, versions.dMin, versions.dMax));
-    addRow(tr("Ack payload"), ackPayloadText(record.ackPayload));
+    addRow(tr("Ack payload"), ackPayloadText(record.ackPayload, record.schema));
+    showOffer(m_metaOffer, record.meta(), {record.schema, payload::PayloadRole::Meta});
+    showOffer(m_ackOffer, record.ackPayload, {record.schema, payload::PayloadRole::Ack});
 
     // The Compare tab shows an unknown application's state, which has no named parts.
     const auto& parts = record.status.evaluation()->undecodedParts;

@@ -2,12 +2,16 @@
 
 #include <QWidget>
 
+#include "engine/common/base/bytes.h"
+#include "engine/payload/schema.h"
 #include "gui/models/nodes/node_record.h"
 
 class QLabel;
+class QPushButton;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class PropertyGrid;
 struct TagStatistics;
 
@@ -17,9 +21,20 @@ class NodeProperties final : public QWidget {
 
 public:
     explicit NodeProperties(QWidget* parent = nullptr);
+    /// `model` must outlive the widget.
+    void setDecoding(DecodingModel& model);
     void showRecord(const NodeRecord& record, const TagStatistics& statistics);
 
 private:
+    /// Offers *Decode as* for one payload of the node.
+    struct DecodeOffer {
+        QPushButton* button = nullptr;
+        base::Bytes bytes{};
+    };
+
+    void makeOffer(DecodeOffer& offer, const char* name, const QString& text,
+                   payload::PayloadRole role);
+    void showOffer(DecodeOffer& offer, base::BytesView bytes, const payload::PayloadSchema& schema);
     void showMetadata(const NodeRecord& record, const TagStatistics& statistics);
 
     QLabel* m_metaTitle;
@@ -27,6 +42,9 @@ private:
     QLabel* m_rawMeta;
     PropertyGrid* m_tags;
     PropertyGrid* m_properties;
+    DecodingModel* m_decoding = nullptr;
+    DecodeOffer m_metaOffer;
+    DecodeOffer m_ackOffer;
 };
 
 }  // namespace swimscope::gui

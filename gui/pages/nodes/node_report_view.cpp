@@ -100,6 +100,10 @@ void NodeReportView::showStatusBanner(const NodeRecord& record, const QString& t
     m_statusText->parentWidget()->setVisible(!text.isEmpty());
 }
 
+void NodeReportView::setDecoding(DecodingModel& model) {
+    m_properties->setDecoding(model);
+}
+
 }  // namespace swimscope::gui
 
 #include "moc_node_report_view.cpp"

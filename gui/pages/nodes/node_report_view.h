@@ -10,6 +10,7 @@ class QLabel;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class LocalNodeSection;
 class NodeProperties;
 class NodeTableModel;
@@ -25,6 +26,8 @@ class NodeReportView final : public QWidget {
 
 public:
     explicit NodeReportView(QWidget* parent = nullptr);
+    /// `model` must outlive the widget.
+    void setDecoding(DecodingModel& model);
     LocalNodeSection& localNode() const { return *m_localNode; }
     /// Shows a record of `model`. The charts prefer the `recorded` history.
     void showNode(const NodeTableModel& model, const NodeRecord& record,

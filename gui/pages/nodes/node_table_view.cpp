@@ -113,6 +113,12 @@ void NodeTableView::setNodeModel(NodeTableModel* model) {
         }
     });
     connect(model, &NodeTableModel::columnsChanged, this, &NodeTableView::arrangeColumns);
+    // Qt does not extend a selected row to a new last column.
+    connect(model, &NodeTableModel::columnsInserted, this, [this] {
+        const QScopedValueRollback syncing(m_isSyncing, true);
+        selectionModel()->select(selectionModel()->selection(),
+                                 QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    });
 }
 
 void NodeTableView::trackHeaderChanges() {
@@ -144,6 +150,9 @@ QString NodeTableView::columnId(int column) const {
     if (column < NodeTableModel::ColumnCount) {
         return QString::number(column);
     }
+    if (const payload::FieldPath* path = m_model->findStatePath(column)) {
+        return QLatin1String("field.") + formatFieldPath(*path);
+    }
     return QStringLiteral("tag.") +
            m_model->tagColumns().value(column - NodeTableModel::ColumnCount);
 }
@@ -153,7 +162,8 @@ bool NodeTableView::isShownByDefault(int column) const {
         return nodeColumn(column).visibility == NodeColumn::Shown;
     }
     // The tags of Consul and Nomad are internal, apart from those that have their own columns.
-    return !m_model->hasColumnData(NodeTableModel::Type);
+    return !m_model->hasColumnData(NodeTableModel::Type) ||
+           m_model->findStatePath(column) != nullptr;
 }
 
 void NodeTableView::arrangeColumns() {
@@ -196,7 +206,9 @@ void NodeTableView::applyVisibilityAndWidths() {
             pinned << column;
             setColumnWidth(column, width);
         }
-        if (column > NodeTableModel::Rtt && !m_choices.visibility.contains(id)) {
+        const bool isChosen =
+            m_choices.visibility.contains(id) || m_model->findStatePath(column) != nullptr;
+        if (column > NodeTableModel::Rtt && !isChosen) {
             optional << column;
         }
     }
@@ -220,6 +232,11 @@ void NodeTableView::applyVisibilityAndWidths() {
 }
 
 void NodeTableView::setColumnShown(int column, bool isShown) {
+    if (const payload::FieldPath* path = m_model->findStatePath(column);
+        path != nullptr && !isShown) {
+        Q_EMIT stateColumnRemoved(payload::FieldPath(*path));
+        return;
+    }
     m_choices.visibility[columnId(column)] = isShown;
     arrangeColumns();
 }

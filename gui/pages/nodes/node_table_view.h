@@ -5,6 +5,7 @@
 #include <QVariantMap>
 #include <optional>
 
+#include "engine/payload/field_path.h"
 #include "gui/models/common/node_name.h"
 
 namespace swimscope::gui {
@@ -41,6 +42,8 @@ Q_SIGNALS:
     void nodeSelected(const NodeName& name);
     void detailsRequested(const std::optional<NodeName>& name);
     void columnsFitted();
+    /// Emitted instead of hiding a column of the application state.
+    void stateColumnRemoved(const swimscope::payload::FieldPath& path);
 
 public Q_SLOTS:
     void showColumnMenu(const QPoint& globalPos);

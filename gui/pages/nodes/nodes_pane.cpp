@@ -11,8 +11,9 @@
 
 #include "gui/models/common/text_format.h"
 #include "gui/models/export/node_export.h"
-#include "gui/models/filter/filter_tokens.h"
+#include "gui/models/filter/filter.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/pages/nodes/local_node_section.h"
 #include "gui/pages/nodes/node_details_view.h"
 #include "gui/pages/nodes/node_table_view.h"
@@ -86,6 +87,14 @@ void NodesPane::forwardSignals() {
             Qt::QueuedConnection);
     connect(&m_details->localNode(), &LocalNodeSection::visibilityChanged, this,
             &NodesPane::displayChanged, Qt::QueuedConnection);
+}
+
+void NodesPane::setDecoding(DecodingModel& model) {
+    m_details->setDecoding(model);
+    connect(m_table, &NodeTableView::stateColumnRemoved, &model,
+            [&model](const payload::FieldPath& path) {
+                model.setColumnShown(payload::PayloadRole::State, path, /*isShown=*/false);
+            });
 }
 
 void NodesPane::setTableVisible(bool visible) {
@@ -221,6 +230,9 @@ TablePage::RowContext NodesPane::rowContext() const {
         return {{}, QString()};
     }
     const QModelIndex cell = m_table->currentIndex();
+    if (m_model.findStatePath(cell.column()) != nullptr) {
+        return {{node->name()}, QString()};
+    }
     if (cell.column() >= NodeTableModel::ColumnCount) {
         const QString key = m_model.tagColumns()[cell.column() - NodeTableModel::ColumnCount];
         return {{node->name()},

@@ -13,6 +13,7 @@ class QSplitter;
 
 namespace swimscope::gui {
 
+class DecodingModel;
 class FilterBar;
 struct LocalNodeActions;
 class NodeDetailsView;
@@ -30,6 +31,8 @@ public:
     NodeDetailsView& details() { return *m_details; }
     /// Returns the area below the filter bar, which the table shares with the map.
     QSplitter& views() { return *m_views; }
+    /// `model` must outlive the widget.
+    void setDecoding(DecodingModel& model);
     void setTableVisible(bool visible);
     void setFilter(const QString& text);
     /// Clears the filter if it hides the named node.

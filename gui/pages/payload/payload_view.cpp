@@ -3,12 +3,11 @@
 #include <QAbstractTextDocumentLayout>
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QScreen>
 #include <QScrollBar>
-#include <QSyntaxHighlighter>
 #include <QTextBlock>
 #include <QToolButton>
 #include <QtMath>
@@ -19,9 +18,13 @@
 #include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/payload/decoding_model.h"
+#include "gui/models/payload/field_cell.h"
+#include "gui/pages/payload/decode_as_dialog.h"
+#include "gui/pages/payload/payload_highlighter.h"
 #include "gui/widgets/box_layout.h"
 #include "gui/widgets/disabled_reason.h"
-#include "gui/widgets/style/theme.h"
+#include "gui/widgets/style/type_scale.h"
 #include "gui/widgets/tables/cell_paint.h"
 #include "gui/widgets/widget_events.h"
 #include "gui/widgets/widget_kit.h"
@@ -51,10 +54,11 @@ QString breakLongLines(const QString& text) {
     return lines.join(u'\n');
 }
 
-std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByteArray& payload) {
+std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByteArray& payload,
+                                              const payload::PayloadSchema& schema) {
     // The last difference can exceed the limit, and the count of the others must still fit.
-    const std::optional<payload::PayloadDifferences> differences =
-        payload::listDifferences(toBytesView(base), toBytesView(payload), kMaxShownChars / 2);
+    const std::optional<payload::PayloadDifferences> differences = payload::listDifferences(
+        toBytesView(base), toBytesView(payload), kMaxShownChars / 2, schema);
     if (!differences) {
         return std::nullopt;
     }
@@ -62,48 +66,22 @@ std::optional<QString> formatDifferencesByKey(const QByteArray& base, const QByt
     if (differences->entries.empty()) {
         return PayloadView::tr("The states have the same entries in another order or encoding.");
     }
-    QStringList lines;
-    for (const auto& entry : differences->entries) {
-        for (const std::string& line : entry.lines) {
-            lines << QString::fromStdString(line);
-        }
-        if (!entry.note.empty()) {
-            lines << translatePhrase(entry.note);
-        }
-        // Wrapped lines of adjacent entries would run together.
-        lines << QString();
-    }
-    if (differences->omitted > 0) {
-        lines << PayloadView::tr("Further differences: %1").arg(differences->omitted);
-    }
-    return lines.join(u'\n').trimmed();
+    return formatDifferences(*differences);
 }
 
-/// Colors added and removed lines while `base` is set, and otherwise the keys of indented JSON
-/// and the marks of its decoded fields.
-class PayloadHighlighter final : public QSyntaxHighlighter {
-public:
-    PayloadHighlighter(QTextDocument* text, const std::optional<QByteArray>& base)
-        : QSyntaxHighlighter(text), m_base(base) {}
-
-private:
-    void highlightBlock(const QString& line) override {
-        static const QRegularExpression key(QStringLiteral("^ +\"[^\"]*\"(?=: )"));
-        static const QRegularExpression decodedField(
-            QStringLiteral("^(?: +(?:\"[^\"]*\": )?|(?=.*[{[]$))((?:\\w+\\((?:\\d+, ?)?)+)"));
-        if (!m_base) {
-            setFormat(0, static_cast<int>(key.match(line).capturedLength()), theme().link);
-            const QRegularExpressionMatch call = decodedField.match(line);
-            setFormat(static_cast<int>(call.capturedStart(1)),
-                      static_cast<int>(call.capturedLength(1)), theme().series3);
-        } else if (line.startsWith(u'+') || line.startsWith(u'-')) {
-            setFormat(0, static_cast<int>(line.size()),
-                      line[0] == u'+' ? theme().ok : theme().error);
+/// Returns the offset in `text` of the first character of the line that breakLongLines() has made
+/// the line `shownLine`.
+qsizetype findLineStart(const QString& text, qsizetype shownLine) {
+    qsizetype offset = 0;
+    for (const QStringView line : QStringView(text).split(u'\n')) {
+        shownLine -= std::max<qsizetype>(1, (line.size() + kMaxLineChars - 1) / kMaxLineChars);
+        if (shownLine < 0) {
+            return offset + line.size() - line.trimmed().size();
         }
+        offset += line.size() + 1;
     }
-
-    const std::optional<QByteArray>& m_base;
-};
+    return offset;
+}
 
 }  // namespace
 
@@ -130,9 +108,14 @@ PayloadView::PayloadView(QWidget* parent, QPushButton* action, const QString& pr
     m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_editor->setMinimumHeight(kRowHeight + 4);
     m_editor->setAccessibleName(tr("Payload"));
-    auto* highlighter = new PayloadHighlighter(m_editor->document(), m_base);
-    onWidgetEvents(*m_editor, {QEvent::PaletteChange},
-                   [highlighter] { highlighter->rehighlight(); });
+    highlightPayload(*m_editor, [this] { return m_base.has_value(); });
+    m_editor->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_editor, &QWidget::customContextMenuRequested, this, &PayloadView::showContextMenu);
+    m_decodeAs = makeButton(parent, prefix + QStringLiteral("decodeAsButton"), "link");
+    m_decodeAs->setFont(fontForRole(FontRole::Small));
+    m_decodeAs->setText(tr("Decode as…"));
+    m_decodeAs->hide();
+    connect(m_decodeAs, &QPushButton::clicked, this, &PayloadView::decodeAs);
     for (QToolButton* button : std::as_const(m_formats)) {
         connect(button, &QToolButton::clicked, this, &PayloadView::showPayload);
     }
@@ -205,11 +188,34 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
     m_payload = payload;
     m_base = base;
     m_productId = productId;
-    m_json = formatPayloadAsJson(payload, productId);
-    m_differences = base ? formatDifferencesByKey(*base, payload) : std::nullopt;
+    decode();
+}
+
+void PayloadView::setDecoding(DecodingModel& model) {
+    m_decoding = &model;
+    connect(&model, &DecodingModel::schemaChanged, this, &PayloadView::decode);
+}
+
+payload::PayloadSchema PayloadView::schema() const {
+    // The start of a payload does not show whether a type fits.
+    return {m_decoding != nullptr && !m_isShortened ? m_decoding->schema() : nullptr, m_role};
+}
+
+void PayloadView::decode() {
+    const base::BytesView bytes = toBytesView(m_payload);
+    m_json = formatPayloadAsJson(m_payload, m_productId, schema());
+    m_differences = m_base ? formatDifferencesByKey(*m_base, m_payload, schema()) : std::nullopt;
+    m_formatName = m_json ? m_json->format : QString();
+    if (!m_json && schema().schema) {
+        const payload::DecodedPayload decoded =
+            payload::decodePayload(bytes, payload::PayloadForm::Outer, schema());
+        m_formatName =
+            decoded.unfitType != nullptr ? translatePhrase(decoded.describeFormat()) : QString();
+    }
+    m_decodeAs->setVisible(canDecodeAs() && mayBeProtobuf(bytes, schema()));
     Format best = Json;
     if (!m_json) {
-        best = base::isPrintableUtf8(toBytesView(payload)) ? Text : Hex;
+        best = base::isPrintableUtf8(bytes) ? Text : Hex;
     }
     if (m_defaultFormat != best || (m_differences && m_formats[Text]->isChecked())) {
         m_defaultFormat = best;
@@ -219,8 +225,60 @@ void PayloadView::setPayload(const QByteArray& payload, const QString& placehold
                       reasonIf(!m_json, tr("The payload is not in a known format")));
     setDisabledReason(*m_formats[Text],
                       reasonIf(m_differences.has_value(), tr("The states are compared by key")));
-    m_copy->setEnabled(!payload.isEmpty());
+    m_copy->setEnabled(!m_payload.isEmpty());
     showPayload();
+    Q_EMIT decoded();
+}
+
+bool PayloadView::canDecodeAs() const {
+    const bool isOfProduct = m_json && m_json->isOfProduct;
+    const bool isWhole = !m_payload.isEmpty() && !m_isShortened;
+    return m_decoding != nullptr && isWhole && !isOfProduct;
+}
+
+void PayloadView::decodeAs() {
+    DecodeAsDialog::openFor(*m_decoding, toBytesView(m_payload), m_role, *m_editor);
+}
+
+std::optional<payload::LocatedField> PayloadView::findFieldAt(const QPoint& position) const {
+    if (!m_json || m_base || !m_formats[Json]->isChecked()) {
+        return std::nullopt;
+    }
+    const qsizetype start =
+        findLineStart(m_json->text, m_editor->cursorForPosition(position).blockNumber());
+    return payload::locateField(m_json->text.toStdString(),
+                                m_json->text.left(start).toStdString().size());
+}
+
+void PayloadView::showContextMenu(const QPoint& position) {
+    QMenu* menu = m_editor->createStandardContextMenu();
+    menu->setObjectName(QStringLiteral("payloadMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    menu->addSeparator();
+    if (const std::optional<payload::LocatedField> field = findFieldAt(position)) {
+        Q_EMIT fieldMenuAboutToShow(*menu, *field);
+    }
+    if (canDecodeAs()) {
+        menu->addSeparator();
+        menu->addAction(m_decodeAs->text(), this, &PayloadView::decodeAs);
+    }
+    menu->popup(m_editor->viewport()->mapToGlobal(position));
+}
+
+void PayloadView::addColumnAction(QMenu& menu, const payload::FieldPath& path) {
+    if (m_decoding == nullptr) {
+        return;
+    }
+    const std::vector<payload::FieldPath> columns = m_decoding->columns(m_role);
+    const bool isShown = std::ranges::contains(columns, path);
+    QAction* action = menu.addAction(
+        isShown ? tr("Remove column") : tr("Add as column"), this,
+        [this, path, isShown] { m_decoding->setColumnShown(m_role, path, !isShown); });
+    action->setToolTip(TextFormat::toolTip(formatFieldPath(path)));
+    if (!isShown && columns.size() >= DecodingModel::kMaxColumns) {
+        setDisabledReason(*action, tr("Remove another column first"));
+    }
 }
 
 /// Formats all of a JSON payload, or else the bytes from `start` that can be displayed.
@@ -230,7 +288,10 @@ QString PayloadView::format(const QByteArray& bytes, qsizetype start) const {
         return formatHexDump(part, m_bytesPerLine, start);
     }
     if (m_formats[Json]->isChecked()) {
-        if (const auto json = formatPayloadAsJson(bytes, m_productId)) {
+        if (m_json && bytes.isSharedWith(m_payload)) {
+            return m_json->text;
+        }
+        if (const auto json = formatPayloadAsJson(bytes, m_productId, schema())) {
             return json->text;
         }
     }
@@ -301,7 +362,8 @@ void PayloadView::copyPayload() {
     } else if (m_formats[Text]->isChecked() && isLiteralText(m_payload)) {
         text = m_payload.toStdString();
     } else {
-        text = payload::toSelfContainedText(toBytesView(m_payload));
+        text =
+            payload::toSelfContainedText(toBytesView(m_payload), json::Layout::Compact, schema());
     }
     clipboard->setText(m_isShortened ? markAsShortened(text) : QString::fromStdString(text));
 }

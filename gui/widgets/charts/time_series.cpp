@@ -30,7 +30,7 @@ void paintSegments(QPainter& painter, const TimeSeries& series, const QList<QLin
 /// the same before and after the end of the axis is rounded up to a multiple of the step.
 double valueTickStep(const base::Axis& values) {
     const double intervals = std::floor((values.start - values.end) / scaled(15));
-    return base::Axis::roundUp(values.to / std::clamp(intervals, 1.0, 5.0));
+    return base::Axis::roundUp((values.to - values.from) / std::clamp(intervals, 1.0, 5.0));
 }
 
 }  // namespace
@@ -101,10 +101,11 @@ void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& 
     paintSegments(painter, series, {QLineF(rect.left(), y, rect.right(), y)}, rect.center(), 1.6);
 }
 
-base::Axis makeValueAxis(double maximum, double bottom, double top) {
-    base::Axis axis{0, maximum, bottom, top};
+base::Axis makeValueAxis(double maximum, double bottom, double top, double minimum) {
+    base::Axis axis{minimum, maximum, bottom, top};
     const double step = valueTickStep(axis);
-    axis.to = step * std::max(1.0, std::ceil(maximum / step - 1e-6));
+    axis.from = minimum < 0 ? step * std::floor(minimum / step) : 0;
+    axis.to = step * std::max(minimum < 0 ? 0.0 : 1.0, std::ceil(maximum / step - 1e-6));
     return axis;
 }
 

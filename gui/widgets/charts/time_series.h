@@ -52,7 +52,8 @@ void paintSeriesSample(QPainter& painter, const QRectF& rect, const TimeSeries& 
 /// Returns the translucent color of the value range.
 QColor seriesRangeColor(const TimeSeries& series);
 /// Returns an axis from zero at the y coordinate `bottom` to the first tick at or above `maximum`.
-base::Axis makeValueAxis(double maximum, double bottom, double top);
+/// With a negative `minimum`, it starts at the first tick at or below that value.
+base::Axis makeValueAxis(double maximum, double bottom, double top, double minimum = 0);
 /// Paints the grid lines of `values` along `time`, with their labels to the left.
 void paintValueGrid(QPainter& painter, const base::Axis& time, const base::Axis& values,
                     const ValueFormat& format);

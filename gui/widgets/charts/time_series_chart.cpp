@@ -149,21 +149,26 @@ QString TimeSeriesChart::accessibleValue() const {
 }
 
 base::Axis TimeSeriesChart::valueAxis() const {
+    double minimum = 0;
     double maximum = m_minTop;
     for (const TimeSeries& series : m_series) {
         for (const TimeSeries::Point& point : series.points) {
+            minimum = std::min({minimum, point.value.value_or(0), point.bound.value_or(0)});
             maximum = std::max({maximum, point.value.value_or(0), point.bound.value_or(0)});
         }
     }
     return makeValueAxis(maximum, height() - scaled(kChartFooterHeight + 2),
-                         scaled(kChartMargin + (m_title.isEmpty() ? 0 : kChartHeaderHeight)));
+                         scaled(kChartMargin + (m_title.isEmpty() ? 0 : kChartHeaderHeight)),
+                         minimum);
 }
 
 base::Axis TimeSeriesChart::timeAxis() const {
     // The extra digit leaves room for a label below the top one that has a decimal more.
+    const QFontMetricsF metrics(fontForRole(FontRole::Tiny));
+    const base::Axis values = valueAxis();
     const double labelWidth =
-        QFontMetricsF(fontForRole(FontRole::Tiny))
-            .horizontalAdvance(m_format(valueAxis().to) + QStringLiteral(".0"));
+        std::max(metrics.horizontalAdvance(m_format(values.to) + QStringLiteral(".0")),
+                 metrics.horizontalAdvance(m_format(values.from) + QStringLiteral(".0")));
     return {m_from, m_to, labelWidth + scaled(kChartMargin), width() - scaledF(kChartMargin)};
 }
 

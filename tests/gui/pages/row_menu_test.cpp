@@ -12,6 +12,7 @@
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "gui/pages/console/console_pane.h"
@@ -38,8 +39,9 @@ class RowMenuTest : public QObject {
         PacketLogModel packets;
         SessionStatus status;
         HistoryModel history;
+        DecodingModel decoding;
         SessionPages pages{
-            {nodes, memberViews, links, findings, console, packets, status, history}};
+            {nodes, memberViews, links, findings, console, packets, status, history, decoding}};
     };
     std::unique_ptr<Window> m_window;
     EventBuilder m_builder;

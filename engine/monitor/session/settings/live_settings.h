@@ -118,6 +118,15 @@ struct LiveSettings {
     /// If false, no node is asked to ping this host.
     bool allowReverseProbes = true;
 
+    // These settings change only how a front end shows payloads.
+
+    /// See payload::loadSchema(). The paths are absolute.
+    std::vector<std::string> protoPaths;
+    std::vector<std::string> protoTypes;
+    /// The payload::FieldPath of each added column of the Console and of the node table.
+    std::vector<std::string> messageColumns;
+    std::vector<std::string> stateColumns;
+
     // The remaining settings apply to the local node in Join mode.
 
     /// Name of the local node (default: "swimscope-HOST").

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,15 @@ struct TextFormat {
     std::string format(const std::string& value) const { return value; }
     base::Phrase describeError(const std::string& name) const {
         return base::phrase("Invalid {0}: expected a value that is not empty", name);
+    }
+};
+
+/// A path that stays valid in a profile, which can start in another working directory.
+struct AbsolutePathFormat : TextFormat {
+    bool parse(const std::string& text, std::string& value) const {
+        std::error_code error;
+        value = std::filesystem::absolute(text, error).lexically_normal().string();
+        return !text.empty() && !error;
     }
 };
 
@@ -172,12 +182,16 @@ template <typename Value>
 struct ChoiceFormat {
     std::vector<std::pair<std::string, Value>> choices;
     Type type = Type::Text;
+    /// Further names that are accepted, but not listed.
+    std::vector<std::pair<std::string, Value>> aliases{};
 
     bool parse(const std::string& text, Value& value) const {
-        for (const auto& choice : choices) {
-            if (choice.first == text) {
-                value = choice.second;
-                return true;
+        for (const auto* names : {&choices, &aliases}) {
+            for (const auto& choice : *names) {
+                if (choice.first == text) {
+                    value = choice.second;
+                    return true;
+                }
             }
         }
         return false;

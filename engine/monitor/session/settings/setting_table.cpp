@@ -59,6 +59,9 @@ ChoiceFormat<std::string> makeApplicationFormat() {
     for (const diagnosis::Product* product : diagnosis::knownProducts().listApplications()) {
         format.choices.emplace_back(product->traits().id, product->traits().id);
     }
+    for (const diagnosis::Product* product : diagnosis::knownProducts()) {
+        format.aliases.emplace_back(product->traits().id, product->traits().application);
+    }
     return format;
 }
 
@@ -479,6 +482,36 @@ std::vector<Setting> makeLocalNodeRows() {
     };
 }
 
+std::vector<Setting> makePayloadRows() {
+    constexpr SettingRoutes kShowingPayloads =
+        kNode | kPoll | kStatus | kSend | kReplay | kGui | kProfile;
+    constexpr SourceKinds kEverySource = kEngines | kAttached | kFile;
+    return {
+        {.key = "proto",
+         .codec = bindList<std::string>(&LiveSettings::protoPaths, AbsolutePathFormat{}),
+         .routes = kShowingPayloads,
+         .sources = kEverySource,
+         .valueName = "PATH",
+         .help = "Read protobuf types from this .proto file, folder or descriptor set; repeatable"},
+        {.key = "proto_type",
+         .codec = bindList<std::string>(&LiveSettings::protoTypes, kRequiredText),
+         .routes = kShowingPayloads,
+         .sources = kEverySource,
+         .valueName = "[ROLE=]NAME",
+         .help = "Decode the payloads of ROLE as this type; repeatable. ROLE is message, a type "
+                 "byte such as 7, meta, state, ack, or a bytes field such as Envelope.body "
+                 "(default: message)"},
+        {.key = "message_columns",
+         .codec = bindList<std::string>(&LiveSettings::messageColumns, kRequiredText),
+         .routes = kProfile,
+         .sources = kEverySource},
+        {.key = "state_columns",
+         .codec = bindList<std::string>(&LiveSettings::stateColumns, kRequiredText),
+         .routes = kProfile,
+         .sources = kEverySource},
+    };
+}
+
 std::vector<Setting> makeRows() {
     std::vector<Setting> rows;
     const auto append = [&rows](std::vector<Setting> group, Setting::Use use) {
@@ -491,6 +524,7 @@ std::vector<Setting> makeRows() {
     append(makeSourceRows(), Setting::Use::Connection);
     append(makeClusterRows(), Setting::Use::Connection);
     append(makeAgentRows(), Setting::Use::Connection);
+    append(makePayloadRows(), Setting::Use::Connection);
     append(makeMonitoringRows(), Setting::Use::Monitoring);
     append(makeLocalNodeRows(), Setting::Use::LocalNode);
     return rows;

@@ -11,6 +11,7 @@
 #include "engine/monitor/session/settings/settings.h"
 #include "engine/programs/cli/output/capture_output.h"
 #include "engine/programs/cli/output/feed_printer.h"
+#include "engine/programs/cli/output/message_selector.h"
 #include "engine/programs/cli/output/packet_output.h"
 
 namespace swimscope::cli {
@@ -34,7 +35,10 @@ public:
           m_printer({.json = options.json,
                      .style = style,
                      .showAll = options.showAll,
-                     .printsGossip = options.json || options.showAll}) {}
+                     .printsGossip = options.json || options.showAll}),
+          m_selector(options.messageFilter) {}
+
+    const MessageSelector& selector() const { return m_selector; }
 
     std::string format(const capture::CaptureStep& step) {
         for (const events::FeedRecord& record : step.records) {
@@ -48,7 +52,7 @@ public:
         std::string text;
         for (const events::FeedRecord& record : step.records) {
             // The status of a capture has no health, and the summary lists its nodes.
-            if (!record.as<events::StatusUpdate>()) {
+            if (!record.as<events::StatusUpdate>() && m_selector.admit(record, m_options.schema)) {
                 text += takePacketsBefore(record.wallTime);
                 text += m_printer.format(record);
             }
@@ -89,6 +93,7 @@ private:
     const ReplayOptions& m_options;
     const TextStyle m_style;
     FeedPrinter m_printer;
+    MessageSelector m_selector;
     diagnosis::ClusterStatusRef m_status;
     std::deque<std::pair<base::WallTime, std::string>> m_waiting;
     std::size_t m_waitingBytes = 0;
@@ -107,7 +112,7 @@ int replayCapture(const ReplayOptions& options, const Stdio& stdio) {
         // Ctrl+C would otherwise discard the messages of the last seconds.
         std::signal(SIGINT, interruptCapture);
     }
-    CapturePlayback playback(options, detectTextStyle(stdio.output));
+    CapturePlayback playback(options, detectTextStyle(stdio.output, options.schema));
     capture::CaptureSummary summary;
     std::set<Notice::Kind> printedNotices;
     int writeError = 0;
@@ -125,6 +130,7 @@ int replayCapture(const ReplayOptions& options, const Stdio& stdio) {
     });
     reader.setApplication(options.app);
     reader.read(options.file);
+    writeText(stdio.errors, playback.selector().summarize());
 
     const bool isDamaged = summary.notice && summary.notice->kind == Notice::Kind::Unreadable;
     const bool hasFailed = isDamaged || summary.packetCount == 0;

@@ -15,11 +15,13 @@
 #include "engine/programs/cli/commands/subcommands.h"
 #include "engine/programs/cli/output/feed_printer.h"
 #include "engine/programs/cli/output/feed_text.h"
+#include "engine/programs/cli/output/message_selector.h"
 #include "engine/programs/cli/output/shown_notices.h"
 #include "engine/programs/cli/terminal/approval_prompt.h"
 #include "engine/programs/cli/terminal/event_loop.h"
 #include "engine/programs/cli/terminal/join_prompt.h"
 #include "engine/programs/cli/terminal/packet_printer.h"
+#include "engine/programs/options/field_options.h"
 #include "engine/programs/options/shared_options.h"
 #include "engine/programs/options/usage_error.h"
 
@@ -42,6 +44,7 @@ std::string formatJoinableApplications() {
 constexpr std::chrono::seconds kLeaveTimeout{8};
 /// Maximum time that a command from a script waits for the join or for earlier results.
 constexpr std::chrono::seconds kScriptWait{15};
+constexpr std::chrono::seconds kSchemaCheckInterval{1};
 /// The risks themselves are printed with the connection state.
 constexpr const char* kRisksNotAccepted =
     "Cannot join: the risks were not accepted. Add the command \"accept\" to the script.";
@@ -70,7 +73,11 @@ public:
           m_stdio(stdio),
           m_loop(stdio, m_json),
           m_packets(m_loop, options.printsPackets, m_json),
-          m_printer({.json = m_json, .style = detectTextStyle(stdio.output), .hasConsole = true}),
+          m_printer({.json = m_json,
+                     .style = detectTextStyle(stdio.output, options.schema.schema),
+                     .hasConsole = true}),
+          m_schema(options.schema),
+          m_selector(options.messageFilter),
           m_approvals(m_loop, stdio, [this](const std::string& error) { abandon(error); }),
           m_joinPrompt(m_loop, stdio) {
         if (!m_json && m_loop.isInteractive() && platform::isTerminal(stdio.output)) {
@@ -81,6 +88,8 @@ public:
     int run(const session::LiveSettings& settings);
 
 private:
+    /// Reads the schema again whenever a file has changed. After an error, the types remain.
+    void watchSchema(const session::LiveSettings& settings);
     void handleLine(const std::string& text);
     void execute(ConsoleLine line);
     bool mustWait(const ConsoleLine& line) const {
@@ -108,13 +117,16 @@ private:
     PacketPrinter m_packets;
     std::unique_ptr<session::Session> m_session;
     FeedPrinter m_printer;
+    payload::LoadedSchema m_schema;
+    MessageSelector m_selector;
     ApprovalPrompt m_approvals;
     JoinPrompt m_joinPrompt;
     /// Empty for scripts and logs.
     std::optional<ShownNotices> m_console;
     ScriptGate m_gate;
-    /// The command that waits for the gate, and the time at which it runs regardless.
+    /// The command that waits for the gate, its text, and the time at which it runs regardless.
     std::optional<ConsoleLine> m_waiting;
+    std::string m_waitingText;
     base::Instant m_waitDeadline{};
     bool m_hasStarted = false;
     /// True if a command of the script has reached that deadline.
@@ -145,15 +157,33 @@ int NodeProgram::run(const session::LiveSettings& settings) {
     }
     m_loop.enablePrompt([this] { return listNodeNames(); });
     yieldTerminal(settings.hasExternalEngine());
+    if (m_schema.schema) {
+        watchSchema(settings);
+    }
     const int error =
         m_loop.run(*m_session, {[this](const auto& record) { handle(record); },
                                 [this](const auto& line) { handleLine(line); }, [this] { quit(); },
                                 [this] { return m_waiting.has_value(); }});
+    writeText(m_stdio.errors, m_selector.summarize());
     return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
 }
 
+void NodeProgram::watchSchema(const session::LiveSettings& settings) {
+    m_loop.after(kSchemaCheckInterval, [this, &settings] { watchSchema(settings); });
+    if (!m_schema.isOutdated()) {
+        return;
+    }
+    payload::LoadedSchema loaded = payload::loadSchema(settings.protoPaths, settings.protoTypes);
+    if (const base::Phrase error = loaded.firstError(); !error.empty()) {
+        m_loop.printError(error.english());
+        loaded.schema = m_schema.schema;
+    }
+    m_schema = std::move(loaded);
+    m_printer.setSchema(m_schema.schema);
+}
+
 void NodeProgram::handleLine(const std::string& text) {
-    auto line = parseConsoleLine(text);
+    auto line = parseConsoleLine(text, m_schema.schema);
     if (!line) {
         recordFailure(line.error().text);
         m_loop.printInputError(line.error().text);
@@ -168,6 +198,7 @@ void NodeProgram::handleLine(const std::string& text) {
         return;
     }
     m_waiting = *std::move(line);
+    m_waitingText = text;
     m_waitDeadline = m_loop.now() + kScriptWait;
     m_loop.after(kScriptWait, [this] { resumeScript(); });
 }
@@ -187,7 +218,9 @@ void NodeProgram::resumeScript() {
     }
     if (m_waiting && !mustWait(*m_waiting)) {
         m_loop.wake();
-        execute(*std::exchange(m_waiting, std::nullopt));
+        // Parsing again gives now() the time of the send.
+        const ConsoleLine waited = *std::exchange(m_waiting, std::nullopt);
+        execute(parseConsoleLine(m_waitingText, m_schema.schema).value_or(waited));
     }
 }
 
@@ -332,6 +365,9 @@ void NodeProgram::handleEnd(const events::FeedRecord& record, const base::Phrase
 }
 
 void NodeProgram::print(const events::FeedRecord& record) {
+    if (!m_selector.admit(record, m_schema.schema)) {
+        return;
+    }
     if (m_console) {
         const bool isNew = m_console->admit(record);
         if (!isNew) {
@@ -351,6 +387,7 @@ void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSe
         ->type_name(formatJoinableApplications());
     options::addJson(app, options.json);
     options::addPackets(app, options.printsPackets);
+    options::addMessageFilter(app, options.messageFilter);
     app.footer(std::string(options::kKeyPrivacyNote) +
                "\nConsole commands are read from standard input; type help to list them. End of "
                "input exits\nthe program on a terminal. Otherwise, the program runs until SIGINT "
@@ -359,6 +396,7 @@ void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSe
 
 void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& options) {
     options::rejectIfFailed(given.applyTo(options.settings));
+    options.schema = options::loadGivenSchema(given);
     if (!diagnosis::knownProducts().find(options.settings.app).traits().join.isUseful) {
         options::reject("Invalid application for a node: expected " + formatJoinableApplications() +
                         ". To observe the cluster instead, run swimscope-node status.");

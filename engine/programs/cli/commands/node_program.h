@@ -1,6 +1,8 @@
 #pragma once
 
+#include "engine/monitor/filter/filter.h"
 #include "engine/monitor/session/session.h"
+#include "engine/payload/schema_files.h"
 #include "engine/programs/cli/terminal/write_text.h"
 #include "engine/programs/options/parsed.h"
 
@@ -8,6 +10,8 @@ namespace swimscope::cli {
 
 struct NodeProgramOptions {
     session::LiveSettings settings;
+    payload::LoadedSchema schema;
+    filter::Filter messageFilter;
     bool json = false;
     bool printsPackets = false;
 };

@@ -13,6 +13,7 @@
 #include "engine/programs/cli/output/listener_output.h"
 #include "engine/programs/cli/output/poll_json.h"
 #include "engine/programs/cli/output/poll_text.h"
+#include "engine/programs/options/field_options.h"
 
 namespace swimscope::cli {
 
@@ -86,9 +87,9 @@ PollCommand::PollCommand(const PollProgramOptions& options, const Stdio& stdio)
     : m_options(options),
       m_stdio(stdio),
       m_loop(stdio, options.json),
-      m_report(options, detectTextStyle(stdio.output)),
+      m_report(options, detectTextStyle(stdio.output, options.schema)),
       m_printer({.json = options.json,
-                 .style = detectTextStyle(stdio.output),
+                 .style = detectTextStyle(stdio.output, options.schema),
                  .showAll = options.showAll,
                  .printsGossip = options.printGossip,
                  .startsWithReport = true}),
@@ -387,6 +388,7 @@ ParsedPollOptions parsePollOptions(PollSubcommand subcommand, options::Arguments
                 }
                 options::reject("Missing address: expected HOST[:PORT] or --kube");
             }
+            options.schema = options::loadGivenSchema(given).schema;
             command.configure(app, options);
             configurePollSession(options);
         });

@@ -6,6 +6,7 @@
 
 #include "engine/common/base/time.h"
 #include "engine/monitor/session/session.h"
+#include "engine/payload/schema.h"
 
 namespace swimscope::cli {
 
@@ -16,6 +17,7 @@ struct PollProgramOptions {
     PollSubcommand subcommand = PollSubcommand::Members;
     /// Session settings. The seeds are the addresses from the command line.
     session::LiveSettings settings;
+    payload::SchemaRef schema;
     /// Node name that `doctor` expects at the address. Empty accepts any node.
     std::string name;
     bool json = false;

@@ -16,8 +16,10 @@
 #include "engine/programs/cli/commands/subcommands.h"
 #include "engine/programs/cli/output/feed_printer.h"
 #include "engine/programs/cli/output/feed_text.h"
+#include "engine/programs/cli/output/message_selector.h"
 #include "engine/programs/cli/output/poll_json.h"
 #include "engine/programs/cli/output/poll_report.h"
+#include "engine/programs/options/field_options.h"
 #include "engine/programs/options/shared_options.h"
 
 namespace swimscope::cli {
@@ -238,7 +240,7 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
                          base::formatTime(*time, base::TimeStyle::Zoned) +
                          ": no node had responded yet");
     }
-    PollReport report(makeStatusOptions(options), detectTextStyle(stdio.output));
+    PollReport report(makeStatusOptions(options), detectTextStyle(stdio.output, options.schema));
     for (const events::FeedRecord& record : step->records) {
         report.add(record);
         if (const events::JournalEntry* notice = findNotice(record)) {
@@ -251,14 +253,19 @@ base::Status printStatusAt(const OpenRecording& source, const ReplayOptions& opt
 }
 
 base::Status printWholeRecording(const OpenRecording& source, const ReplayOptions& options,
-                                 OutputWriter& output) {
+                                 const Stdio& stdio, OutputWriter& output) {
     const auto segments = source.store->listSegments();
     if (!segments) {
         return segments.error();
     }
     recording::Replayer replayer(*source.store);
-    RecordingPlayback playback(source, options, detectTextStyle(output.descriptor));
-    const auto print = [&](const auto& record) { output.write(playback.format(record)); };
+    RecordingPlayback playback(source, options, detectTextStyle(output.descriptor, options.schema));
+    MessageSelector selector(options.messageFilter);
+    const auto print = [&](const auto& record) {
+        if (selector.admit(record, options.schema)) {
+            output.write(playback.format(record));
+        }
+    };
     for (auto segment = segments->begin(); segment != segments->end() && output.error == 0;) {
         const base::WallTime until = segment->time.until;
         const bool isLast = ++segment == segments->end();
@@ -271,6 +278,7 @@ base::Status printWholeRecording(const OpenRecording& source, const ReplayOption
             output.write(playback.finishSession());
         }
     }
+    writeText(stdio.errors, selector.summarize());
     return {};
 }
 
@@ -334,13 +342,17 @@ options::Parsed<ReplayOptions> parseReplayOptions(options::Arguments arguments,
     options::addJson(app, options.json);
     app.add_flag("--packets", options.printsPackets,
                  "Print each packet of a capture; with --json, also its layers and fields");
+    options::addMessageFilter(app, options.messageFilter);
     options::GivenSettings given{session::SettingRoute::Replay, keys};
     options::addSettingOptions(app, given);
-    const options::CommandHelp help{.examples = {"night.swimscope", "night.swimscope --at 03:15:00",
-                                                 "gossip.pcap --key-file gossip.key"},
-                                    .commonOptions = {"--at", "--all", "--packets", "--key-file",
-                                                      "--label", "--app", "--json"}};
+    const options::CommandHelp help{
+        .examples = {"night.swimscope", "night.swimscope --at 03:15:00",
+                     "gossip.pcap --key-file gossip.key"},
+        .commonOptions = {"--at", "--all", "--packets", "--filter", "--proto", "--proto-type",
+                          "--key-file", "--label", "--app", "--json"}};
     return options::parse(app, help, std::move(arguments), options, [&] {
+        options::rejectCombination(app, "--at", {"--filter"});
+        options.schema = options::loadGivenSchema(given).schema;
         if (!capture::isCaptureFile(options.file)) {
             std::error_code ignored;
             for (const std::string name :
@@ -368,7 +380,7 @@ int runReplay(const ReplayOptions& options, const Stdio& stdio) {
     }
     return runOnRecording(options.file, stdio, [&](const auto& source, OutputWriter& output) {
         return options.at ? printStatusAt(source, options, stdio, output)
-                          : printWholeRecording(source, options, output);
+                          : printWholeRecording(source, options, stdio, output);
     });
 }
 

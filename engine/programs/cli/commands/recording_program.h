@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "engine/common/base/bytes.h"
+#include "engine/monitor/filter/filter.h"
+#include "engine/payload/schema.h"
 #include "engine/programs/cli/commands/time_argument.h"
 #include "engine/programs/cli/terminal/write_text.h"
 #include "engine/programs/options/parsed.h"
@@ -17,6 +19,8 @@ struct ReplayOptions {
     std::optional<TimeArgument> at;
     bool json = false;
     bool showAll = false;
+    payload::SchemaRef schema;
+    filter::Filter messageFilter;
     /// These apply only to a packet capture.
     bool printsPackets = false;
     std::vector<base::Bytes> keys;

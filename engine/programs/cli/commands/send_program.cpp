@@ -1,6 +1,8 @@
 #include "engine/programs/cli/commands/send_program.h"
 
 #include <cstdlib>
+#include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -18,6 +20,7 @@
 #include "engine/programs/cli/output/poll_report.h"
 #include "engine/programs/cli/terminal/approval_prompt.h"
 #include "engine/programs/cli/terminal/join_prompt.h"
+#include "engine/programs/options/field_options.h"
 #include "engine/programs/options/shared_options.h"
 
 namespace swimscope::cli {
@@ -30,27 +33,63 @@ constexpr std::size_t kMaxConcurrentSends = 4;
 constexpr std::chrono::seconds kSendJoinTimeout{20};
 
 std::string sendReportJson(bool isOk, const std::string& error,
-                           const events::MessageRef& message = {}) {
+                           const events::MessageRef& message = {},
+                           const payload::SchemaRef& schema = {}) {
     const base::WallTime now = std::chrono::system_clock::now();
     JsonLine json = beginLine("sendReport", now);
     json.add("ok", isOk).addIfNotEmpty("error", base::maskPossibleKeys(error));
     if (message) {
-        json.addObject("message", messageJson(*message, now));
+        json.addObject("message", messageJson(*message, now, schema));
     }
     return json.finish();
 }
 
+/// Returns the node that has `text` as its name, as its displayed name or as its address.
+std::optional<std::string> findRecipient(const poller::MemberView& view, std::string_view text) {
+    if (view.find(text) != nullptr) {
+        return std::string(text);
+    }
+    std::vector<std::string> names;
+    for (const poller::ViewRow& row : view.rows) {
+        const bool hasAddress =
+            wire::isLiveState(row.state) && row.identity->address().toString() == text;
+        if (hasAddress || base::printableName(row.name()) == text) {
+            names.emplace_back(row.name());
+        }
+    }
+    return names.size() == 1 ? std::optional(names.front()) : std::nullopt;
+}
+
+/// Returns the nodes of a list such as "n2, n3". Any other text is one name, so that a mistyped
+/// list reaches no node.
+std::set<std::string> findRecipients(const poller::MemberView& view, const std::string& text) {
+    if (std::optional<std::string> name = findRecipient(view, text)) {
+        return {*std::move(name)};
+    }
+    std::set<std::string> names;
+    for (const auto part : std::views::split(text, ',')) {
+        std::string_view item(part);
+        item.remove_prefix(std::min(item.find_first_not_of(' '), item.size()));
+        const std::optional<std::string> name = findRecipient(view, item);
+        if (!name) {
+            return {text};
+        }
+        names.insert(*name);
+    }
+    return names.empty() ? std::set{text} : names;
+}
+
 class SendProgram {
 public:
-    SendProgram(const SendProgramOptions& options, base::Bytes payload, const Stdio& stdio)
+    /// `text` must be valid for the encoding of `options`.
+    SendProgram(const SendProgramOptions& options, std::string text, const Stdio& stdio)
         : m_options(options),
+          m_text(std::move(text)),
           m_stdio(stdio),
           m_loop(stdio, options.json),
           m_approvals(m_loop, stdio,
                       [this](const std::string& error) { abandon(error, kExitUnreachable); }),
           m_joinPrompt(m_loop, stdio) {
-        m_message.payload = std::move(payload);
-        m_message.contentType = events::selectContentType(m_message.payload);
         m_message.envelope = options.envelope.value_or(false);
         m_message.reliable = !options.useUdp;
     }
@@ -58,6 +97,9 @@ public:
     int run();
 
 private:
+    const payload::SchemaRef& schema() const { return m_options.encoding.source.schema.schema; }
+    /// Call this right before the payload is used, because it can contain the current time.
+    void encodePayload();
     void handle(const events::FeedRecord& record);
     void handleSession(const events::SessionUpdate& update);
     void handleResult(const events::CommandResult& result);
@@ -74,6 +116,7 @@ private:
     void stopWithError(const std::string& error, int exitCode);
 
     const SendProgramOptions& m_options;
+    const std::string m_text;
     const Stdio m_stdio;
     EventLoop m_loop;
     ApprovalPrompt m_approvals;
@@ -113,6 +156,11 @@ int SendProgram::run() {
                      {},
                      [this] { abandon("Cannot finish sending: interrupted", EXIT_FAILURE); }});
     return exitCodeAfterWrite(error, m_stdio.errors, m_exitCode);
+}
+
+void SendProgram::encodePayload() {
+    m_message.payload = *m_options.encoding.encode(m_text);
+    m_message.contentType = events::selectContentType(m_message.payload);
 }
 
 void SendProgram::handle(const events::FeedRecord& record) {
@@ -205,6 +253,7 @@ base::Status SendProgram::checkGossipedMessage() const {
 }
 
 void SendProgram::join() {
+    encodePayload();
     // A join has lasting effects, so a message that the cluster cannot accept must not cause one.
     if (const base::Status status = checkGossipedMessage(); !status) {
         abandon(status.error().text, EXIT_FAILURE);
@@ -237,6 +286,7 @@ void SendProgram::handleJoinState(const events::ConnectionState& state) {
     m_isAsking = m_joinPrompt.handleState(state, *m_session);
     if (state.kind == Kind::Joined) {
         m_joinState.reset();
+        encodePayload();
         if (m_options.event) {
             m_pending.insert(
                 m_session->submit(session::UserEventCommand{*m_options.event, m_message.payload}));
@@ -252,7 +302,10 @@ void SendProgram::handleJoinState(const events::ConnectionState& state) {
 }
 
 void SendProgram::selectRecipients() {
-    m_remaining.insert(m_options.recipients.begin(), m_options.recipients.end());
+    encodePayload();
+    for (const std::string& recipient : m_options.recipients) {
+        m_remaining.merge(findRecipients(*m_view, recipient));
+    }
     if (m_options.toAll) {
         for (const poller::ViewRow& row : m_view->rows) {
             if (wire::isLiveState(row.state)) {
@@ -297,9 +350,10 @@ void SendProgram::finishIfSent() {
         if (isPending && m_record->counts.total() - m_record->counts.unknown < m_recipientCount) {
             return;
         }
-        m_loop.print(sendReportJson(m_exitCode == EXIT_SUCCESS, {}, m_record));
+        m_loop.print(sendReportJson(m_exitCode == EXIT_SUCCESS, {}, m_record, schema()));
     } else if (m_options.needsJoin() && m_exitCode == EXIT_SUCCESS && m_record) {
-        m_loop.print(messageText(*m_record, m_record->time, detectTextStyle(m_stdio.output),
+        m_loop.print(messageText(*m_record, m_record->time,
+                                 detectTextStyle(m_stdio.output, schema()),
                                  /*showAll=*/false));
     }
     m_loop.stop();
@@ -323,7 +377,7 @@ void SendProgram::abandon(const std::string& error, int exitCode) {
 
 void SendProgram::stopWithError(const std::string& error, int exitCode) {
     if (m_options.json) {
-        m_loop.print(sendReportJson(/*isOk=*/false, error, m_record));
+        m_loop.print(sendReportJson(/*isOk=*/false, error, m_record, schema()));
     }
     m_exitCode = exitCode;
     m_loop.stop();
@@ -381,7 +435,8 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
                                          "Send these bytes, or the standard input for -")
         ->type_name("TEXT");
     app.add_option("--to", options.recipients,
-                   "Send to this node; repeatable (default: the node at the address)")
+                   "Send to the node with this name or address; repeatable (default: the node at "
+                   "the address)")
         ->type_name("NODE")
         ->allow_extra_args(false);
     app.add_flag("--all", options.toAll, "Send to every alive or suspect node");
@@ -395,11 +450,11 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         "broadcast among Swimscope nodes)");
     app.add_flag_callback(
         "--no-envelope", [&options] { options.envelope = false; }, "Never add the envelope");
+    // A sample can have field names, so these values wait for the schema.
+    std::map<std::string_view, std::string> encoding;
     const auto addEncodingOption = [&](const char* name, const char* type, const char* help) {
-        const auto set = [&options, name](const std::string& value) {
-            options::rejectIfFailed(options.encoding.set(name, value));
-        };
-        app.add_option_function<std::string>(name, set, help)->type_name(type);
+        const auto store = [&encoding, name](const std::string& value) { encoding[name] = value; };
+        app.add_option_function<std::string>(name, store, help)->type_name(type);
     };
     addEncodingOption("--format", "FORMAT",
                       "Encode the payload as text, hex, json, msgpack, protobuf or gob; write the "
@@ -421,11 +476,16 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         "arguments,\n3 unreachable cluster or system error.");
     const options::CommandHelp help{
         .examples = {"10.0.0.5:7946 hello", "10.0.0.5:8301 --event deploy v2"},
-        .commonOptions = {"--to", "--all", "--udp", "--broadcast", "--event", "--format",
-                          "--agent-config", "--key-file", "--label", "--force", "--json"}};
+        .commonOptions = {"--to", "--all", "--udp", "--broadcast", "--event", "--format", "--proto",
+                          "--proto-type", "--agent-config", "--key-file", "--label", "--force",
+                          "--json"}};
     return options::parse(app, help, std::move(arguments), options, [&] {
         rejectUnusedSendOptions(app, options);
         options::rejectIfFailed(given.applyTo(options.settings));
+        options.encoding.source.schema = {options::loadGivenSchema(given).schema};
+        for (const auto& [name, value] : encoding) {
+            options::rejectIfFailed(options.encoding.set(name, value));
+        }
         assignSendOperands(operands, options);
         if (given.agent) {
             options.settings.seeds = given.agent->addPort(options.settings.seeds);
@@ -457,12 +517,11 @@ int runSend(const SendProgramOptions& options, const Stdio& stdio) {
             return EXIT_FAILURE;
         }
     }
-    base::Result<base::Bytes> encoded = options.encoding.encode(payload);
-    if (!encoded) {
+    if (const base::Result<base::Bytes> encoded = options.encoding.encode(payload); !encoded) {
         printError(stdio.errors, encoded.error().phrase().english());
         return options::kExitUsage;
     }
-    return SendProgram(options, *std::move(encoded), stdio).run();
+    return SendProgram(options, std::move(payload), stdio).run();
 }
 
 }  // namespace swimscope::cli

@@ -31,12 +31,12 @@ JsonLine overheardNodeJson(const diagnosis::MemberStatus& node) {
     return json;
 }
 
-TableRow makeOverheardRow(const diagnosis::MemberStatus& node) {
+TableRow makeOverheardRow(const diagnosis::MemberStatus& node, const TextStyle& style) {
     const bool isKnown = node.verdict() != diagnosis::Verdict::Unknown;
     return {printableName(node.name()), formatKnownAddress(node),
             diagnosis::memberStateName(node.nodeVerdict().state()),
             isKnown ? std::to_string(node.incarnation()) : "",
-            events::formatMetadata(node.identity()->meta())};
+            events::formatMetadata(node.identity()->meta(), style.schema)};
 }
 
 JsonLine kindTrafficJson(const events::TrafficSummary& summary,
@@ -91,7 +91,8 @@ void addTrafficFields(JsonLine& json, const events::TrafficSummary& summary) {
 std::string formatTraffic(const events::TrafficSummary& summary, const TextStyle& style) {
     std::vector<TableRow> rows{{"TRAFFIC", "VALUE"}};
     // A file does not state how many packets were dropped.
-    for (const events::TrafficRow& row : events::tabulateTraffic(summary, std::nullopt)) {
+    for (const events::TrafficRow& row :
+         events::tabulateTraffic(summary, std::nullopt, style.schema)) {
         rows.push_back(
             {(row.isDetail ? "    " : "") + printable(row.label.english()), row.value.english()});
     }
@@ -126,7 +127,7 @@ std::string captureText(const capture::CaptureSummary& summary,
                         const diagnosis::ClusterStatus& status, const TextStyle& style) {
     std::vector<TableRow> rows{{"NODE", "ADDRESS", "LAST OVERHEARD", "INCARNATION", "METADATA"}};
     for (const diagnosis::MemberStatus& node : status.members) {
-        rows.push_back(makeOverheardRow(node));
+        rows.push_back(makeOverheardRow(node, style));
     }
     return "\n" + formatTable(rows, style, {"METADATA"}) +
            "\nGossip packets: " + std::to_string(summary.packetCount) + ", from " +

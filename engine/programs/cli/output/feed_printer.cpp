@@ -83,8 +83,9 @@ bool isKnownRaftState(const diagnosis::ClusterStatus& status, const diagnosis::R
 std::string formatStatusChange(const diagnosis::ClusterStatus& before,
                                const diagnosis::ClusterStatus& status, const WallAnchor& now,
                                const TextStyle& style) {
-    const bool hasNewHeadline = status.headline.health != before.headline.health ||
-                                hasDifferingUserState(status) != hasDifferingUserState(before);
+    const bool hasNewStateNote = hasDifferingUserState(status) != hasDifferingUserState(before) &&
+                                 status.headline.text != before.headline.text;
+    const bool hasNewHeadline = status.headline.health != before.headline.health || hasNewStateNote;
     std::string text;
     if (status.headline.isHealthy() && hasNewHeadline) {
         text = timePrefix(now) + headlineText(status.headline, style);
@@ -235,7 +236,7 @@ std::string FeedPrinter::formatJson(const events::FeedRecord& record) const {
         return lines;
     }
     if (const auto* message = record.as<events::MessageRecord>()) {
-        return messageJson(*message, record.wallTime).finish();
+        return messageJson(*message, record.wallTime, m_options.style.schema).finish();
     }
     if (const auto* result = record.as<events::CommandResult>()) {
         return resultJson(*result, record.wallTime).finish();

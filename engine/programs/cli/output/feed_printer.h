@@ -3,6 +3,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "engine/monitor/events/feed.h"
 #include "engine/programs/cli/output/finding_log.h"
@@ -38,6 +39,7 @@ public:
     bool awaitsReport() const { return m_awaitsReport; }
     void markReported() { m_awaitsReport = false; }
     void setWidth(std::size_t width) { m_options.style.width = width; }
+    void setSchema(payload::SchemaRef schema) { m_options.style.schema = std::move(schema); }
     const diagnosis::ClusterStatus& status() const { return *m_status; }
 
 private:

@@ -82,7 +82,7 @@ std::string entryText(const events::JournalEntry& entry, const TextStyle& style)
         text = subject + ": " + text;
     }
     if (entry.kind == Kind::Joined && entry.identity) {
-        const std::string metadata = events::formatMetadata(entry.identity->meta());
+        const std::string metadata = events::formatMetadata(entry.identity->meta(), style.schema);
         text += metadata.empty() ? "" : " [" + metadata + "]";
     } else if (entry.kind == Kind::Gossip) {
         text += " (" + printable(entry.source.english()) + ")";

@@ -115,6 +115,10 @@ JsonLine& JsonLine::addObjects(std::string_view key, const std::vector<JsonLine>
     return *this;
 }
 
+JsonLine& JsonLine::addIfNotNull(std::string_view key, const json::Value& value) {
+    return value.type == json::Type::Null ? *this : addLiteral(key, json::write(value));
+}
+
 JsonLine& JsonLine::addNull(std::string_view key) {
     return addLiteral(key, "null");
 }

@@ -9,6 +9,7 @@
 
 #include "engine/common/base/bytes.h"
 #include "engine/common/base/time.h"
+#include "engine/common/json/json.h"
 
 namespace swimscope::cli {
 
@@ -39,6 +40,8 @@ public:
     JsonLine& addMilliseconds(std::string_view key, std::optional<base::Duration> time);
     JsonLine& addObject(std::string_view key, const JsonLine& object);
     JsonLine& addObjects(std::string_view key, const std::vector<JsonLine>& objects);
+    /// Adds nothing for a null value.
+    JsonLine& addIfNotNull(std::string_view key, const json::Value& value);
     JsonLine& addNull(std::string_view key);
     /// Adds the bytes under `textKey` if they are printable UTF-8, and otherwise in hexadecimal
     /// under `hexKey`.

@@ -3,13 +3,8 @@
 #include <algorithm>
 
 #include "engine/common/base/format.h"
-#include "engine/common/base/redactor.h"
-#include "engine/monitor/diagnosis/product/product_list.h"
-#include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/monitor/events/payload_decoder.h"
-#include "engine/payload/limits.h"
 #include "engine/payload/payload.h"
-#include "engine/payload/payload_source.h"
 #include "engine/programs/cli/output/feed_text.h"
 #include "engine/programs/cli/output/poll_text.h"
 #include "engine/programs/cli/output/status_text.h"
@@ -88,14 +83,15 @@ void addCopyFields(JsonLine& json, const events::MessageRecord& message) {
         .addObjects("transmissions", transmissions);
 }
 
-std::string formatMessageContent(const events::MessageRecord& message, bool isComplete) {
+std::string formatMessageContent(const events::MessageRecord& message, bool isComplete,
+                                 const payload::SchemaRef& schema) {
     const base::Bytes& payload = *message.payload;
     const std::size_t limit = kMessagePreviewChars + (isComplete ? 4 * payload.size() : 0);
     const bool isText =
         !payload.empty() && base::isPrintableUtf8(payload) && message.header->format.empty();
-    if (!isText ||
-        payload::previewPayloadTree(payload, limit) != payload::previewPayload(payload, limit)) {
-        return printable(events::previewMessage(message, limit).english());
+    if (!isText || payload::previewPayloadTree(payload, limit, {schema}) !=
+                       payload::previewPayload(payload, limit)) {
+        return printable(events::previewMessage(message, limit, schema).english());
     }
     // A preview would normalize the whitespace.
     const std::string_view literal = base::asText(payload);
@@ -179,44 +175,10 @@ std::string formatMessageEvidence(const events::MessageRecord& message, bool sho
     return text;
 }
 
-/// Adds a binary payload in the form that `send` accepts, or with the field names of a read-only
-/// product. Text needs no decoding.
-void addDecodedPayload(JsonLine& json, const events::MessageRecord& message) {
-    if (message.omitted > 0 || base::isPrintableUtf8(*message.payload)) {
-        return;
-    }
-    // The output cannot mask a key once its bytes are part of a string or a number.
-    if (base::containsKnownKey(base::asText(*message.payload))) {
-        return;
-    }
-    JsonLine decoded;
-    // A message can arrive before the first member list has identified the product.
-    const diagnosis::Product* product = &diagnosis::knownProducts().find(message.header->productId);
-    if (message.header->productId.empty() && message.payload->size() <= payload::kMaxDecodedBytes) {
-        product = diagnosis::knownProducts().findByMessage(*message.payload);
-    }
-    if (!diagnosis::Recipient{product}.checkWritable()) {
-        const auto payload = events::decodeMessage(*message.payload, product->traits().id);
-        if (!payload.productFormat.empty() && payload.isStructured()) {
-            decoded.add("format", "product").add("text", json::write(payload.value));
-            json.addObject("decoded", decoded);
-            return;
-        }
-    }
-    const auto source = payload::toOuterSource(*message.payload);
-    if (!source) {
-        return;
-    }
-    decoded.add("format", payload::syntaxName(source->syntax)).add("text", source->text);
-    if (source->typeByte) {
-        decoded.add("typeByte", std::uint32_t{*source->typeByte});
-    }
-    json.addObject("decoded", decoded);
-}
-
 }  // namespace
 
-JsonLine messageJson(const events::MessageRecord& message, base::WallTime time) {
+JsonLine messageJson(const events::MessageRecord& message, base::WallTime time,
+                     const payload::SchemaRef& schema) {
     JsonLine json = beginLine("message", time);
     json.add("id", message.id)
         .add("update", message.isUpdate)
@@ -226,7 +188,8 @@ JsonLine messageJson(const events::MessageRecord& message, base::WallTime time) 
         .add("origin", message.origin());
     addHeaderFields(json, *message.header);
     json.addBytes(*message.payload).add("bytes", std::uint64_t{message.size()});
-    addDecodedPayload(json, message);
+    json.addIfNotNull("decoded", events::makeDecodedObject(message))
+        .addIfNotNull("named", events::makeNamedObject(message, schema));
     if (message.omitted > 0) {
         json.add("omitted", std::uint64_t{message.omitted});
     }
@@ -264,12 +227,18 @@ std::string messageText(const events::MessageRecord& message, base::WallTime tim
             std::to_string(message.id) + ")";
     const bool isComplete =
         showAll || style.isVerbose || message.direction == events::MessageDirection::Incoming;
-    if (const std::string content = formatMessageContent(message, isComplete); !content.empty()) {
+    if (const std::string content = formatMessageContent(message, isComplete, style.schema);
+        !content.empty()) {
         text += ": " + content;
+    }
+    std::string details = formatMessageEvidence(message, showAll);
+    if (const base::Phrase unfit = events::describeUnfitType(message, style.schema);
+        !unfit.empty()) {
+        details.insert(0, "    " + unfit.english() + "\n");
     }
     // The payload must remain exact, so its line is not wrapped.
     return formatLogLine(time, message.isOutgoing() ? "send" : "message", text) +
-           options::wrapText(formatMessageEvidence(message, showAll), style.width);
+           options::wrapText(details, style.width);
 }
 
 std::string messageUpdateText(const events::MessageRecord& message, base::WallTime time) {

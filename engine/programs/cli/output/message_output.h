@@ -8,7 +8,8 @@
 
 namespace swimscope::cli {
 
-JsonLine messageJson(const events::MessageRecord& message, base::WallTime time);
+JsonLine messageJson(const events::MessageRecord& message, base::WallTime time,
+                     const payload::SchemaRef& schema = {});
 /// Returns a line with the payload, and indented lines with the evidence. `showAll` adds the
 /// transmissions, and lifts the limits on the payload and the recipients.
 std::string messageText(const events::MessageRecord& message, base::WallTime time,

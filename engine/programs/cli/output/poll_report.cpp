@@ -205,7 +205,8 @@ void PollReport::addMeasurementFields(JsonLine& json) const {
     }
     if (m_options.subcommand == PollSubcommand::Members) {
         json.addObjects("applicationState",
-                        stateReportJson(describeFetchedState(m_results, m_now.wall), m_now.wall));
+                        stateReportJson(describeFetchedState(m_results, m_now.wall), m_now.wall,
+                                        m_style.schema));
     }
 }
 

@@ -50,8 +50,8 @@ std::string observerName(const poller::MemberView& view) {
     return view.observer.empty() ? "Unidentified node" : printableName(view.observer);
 }
 
-app_protocols::Tags collectTags(const NodeMetadata& node) {
-    app_protocols::Tags tags = app_protocols::readDisplayTags(node.meta);
+app_protocols::Tags collectTags(const NodeMetadata& node, const payload::SchemaRef& schema) {
+    app_protocols::Tags tags = app_protocols::readDisplayTags(node.meta, schema);
     // Go encodes every field of a struct, and the empty ones would push the others off the line.
     if (app_protocols::detectPayloadFormat(node.meta) != app_protocols::PayloadFormat::TagText &&
         !app_protocols::isTagMap(node.meta)) {
@@ -82,7 +82,9 @@ app_protocols::MemberRole agentRole(const app_protocols::MemberRole& role) {
 std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
                                        const TextStyle& style) {
     std::vector<app_protocols::Tags> tags;
-    std::ranges::transform(nodes, std::back_inserter(tags), collectTags);
+    std::ranges::transform(nodes, std::back_inserter(tags), [&style](const NodeMetadata& node) {
+        return collectTags(node, style.schema);
+    });
     app_protocols::Tags shared =
         style.width > 0 && !tags.empty() ? tags.front() : app_protocols::Tags();
     for (const app_protocols::Tags& own : tags) {
@@ -95,7 +97,9 @@ std::vector<std::string> metadataTexts(const std::vector<NodeMetadata>& nodes,
         if (nodes[i].isAgent && !style.isVerbose) {
             texts.emplace_back();
         } else if (tags[i].empty()) {
-            texts.push_back(app_protocols::previewMeta(nodes[i].meta, kMaxMetadataChars).english());
+            texts.push_back(
+                app_protocols::previewMeta(nodes[i].meta, kMaxMetadataChars, style.schema)
+                    .english());
         } else {
             texts.push_back(tagsText(tags[i], shared));
         }

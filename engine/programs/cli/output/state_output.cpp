@@ -6,6 +6,7 @@
 
 #include "engine/common/base/format.h"
 #include "engine/common/base/redactor.h"
+#include "engine/monitor/events/payload_decoder.h"
 #include "engine/node/app_protocols/display_tags.h"
 #include "engine/payload/comparison.h"
 #include "engine/payload/payload.h"
@@ -23,27 +24,30 @@ constexpr std::size_t kMaxPrintedStateRows = 200;
 constexpr std::size_t kMaxPrintedStateBytes = 2000;
 constexpr std::size_t kMaxPrintedEventBytes = 80;
 
-std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit) {
+std::string formatStatePayload(const diagnosis::StateRow& row, std::size_t limit,
+                               const payload::PayloadSchema& schema) {
     if (!row.payload) {
         return row.missingReason.english();
     }
     const base::BytesView bytes = *row.payload;
     // A preview alone does not decode a large state.
-    if (bytes.size() > kMaxPrintedStateBytes && payload::decodePayload(bytes).isStructured()) {
-        const std::string text = payload::toSelfContainedText(bytes);
+    if (bytes.size() > kMaxPrintedStateBytes &&
+        payload::decodePayload(bytes, payload::PayloadForm::Outer, schema).isStructured()) {
+        const std::string text = payload::toSelfContainedText(bytes, json::Layout::Compact, schema);
         return payload::previewPayload(base::asBytes(text), limit).english();
     }
-    return payload::previewPayloadTree(bytes, limit).english();
+    return payload::previewPayloadTree(bytes, limit, schema).english();
 }
 
 /// Returns the differences by key from `base` to `row`, or nullopt unless both are structured.
 std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& base,
-                                                  const diagnosis::StateRow& row) {
+                                                  const diagnosis::StateRow& row,
+                                                  const payload::PayloadSchema& schema) {
     if (!base.payload || !row.payload) {
         return std::nullopt;
     }
     const std::optional<payload::PayloadDifferences> differences =
-        payload::listDifferences(*base.payload, *row.payload, kMaxPrintedStateBytes);
+        payload::listDifferences(*base.payload, *row.payload, kMaxPrintedStateBytes, schema);
     if (!differences) {
         return std::nullopt;
     }
@@ -65,14 +69,16 @@ std::optional<std::string> formatStateDifferences(const diagnosis::StateRow& bas
 }
 
 /// Returns one text per row. If the states are too long, their common beginning is omitted.
-std::vector<std::string> formatWholeStates(const std::vector<const diagnosis::StateRow*>& rows) {
+std::vector<std::string> formatWholeStates(const std::vector<const diagnosis::StateRow*>& rows,
+                                           const payload::PayloadSchema& schema) {
     constexpr std::size_t kMaxComparedBytes = 1 << 20;
     constexpr std::size_t kContextBytes = 40;
     std::vector<std::string> texts;
     std::size_t shared = rows.size() > 1 ? kMaxComparedBytes : 0;
     bool isTooLong = false;
     for (const diagnosis::StateRow* row : rows) {
-        const std::string& text = texts.emplace_back(formatStatePayload(*row, kMaxComparedBytes));
+        const std::string& text =
+            texts.emplace_back(formatStatePayload(*row, kMaxComparedBytes, schema));
         const auto difference = std::ranges::mismatch(text, texts.front()).in1;
         shared = std::min(shared, static_cast<std::size_t>(difference - text.begin()));
         if (text.size() > kMaxPrintedStateBytes) {
@@ -93,21 +99,29 @@ std::vector<std::string> formatWholeStates(const std::vector<const diagnosis::St
 }
 
 /// Formats the first state, and for each other state its differences, or else its content.
-std::string formatStates(std::span<const diagnosis::StateRow> rows) {
+std::string formatStates(std::span<const diagnosis::StateRow> rows,
+                         const payload::PayloadSchema& schema) {
     std::vector<const diagnosis::StateRow*> wholeRows{&rows.front()};
     std::string differences;
     for (const diagnosis::StateRow& row : rows.subspan(1)) {
-        if (const std::optional<std::string> text = formatStateDifferences(rows.front(), row)) {
+        if (const std::optional<std::string> text =
+                formatStateDifferences(rows.front(), row, schema)) {
             differences += *text;
         } else {
             wholeRows.push_back(&row);
         }
     }
-    const std::vector<std::string> states = formatWholeStates(wholeRows);
+    const std::vector<std::string> states = formatWholeStates(wholeRows, schema);
     std::string text;
     for (std::size_t i = 0; i < states.size(); ++i) {
         text += "\nState of " + base::formatList(wholeRows[i]->nodes).english() + ":\n    " +
                 states[i] + "\n";
+        const auto& bytes = wholeRows[i]->payload;
+        if (bytes && schema.schema) {
+            const auto* unfit =
+                payload::decodePayload(*bytes, payload::PayloadForm::Outer, schema).unfitType;
+            text += unfit != nullptr ? "    Does not fit " + unfit->name + "\n" : "";
+        }
     }
     return text + differences;
 }
@@ -133,10 +147,12 @@ std::string formatStateTable(const diagnosis::StateTable& table, const TextStyle
     if (table.payloads == Payloads::Events) {
         rows[0].emplace_back("PAYLOAD");
         for (std::size_t i = 0; i < count; ++i) {
-            rows[i + 1].emplace_back(formatStatePayload(table.rows[i], kMaxPrintedEventBytes));
+            rows[i + 1].emplace_back(
+                formatStatePayload(table.rows[i], kMaxPrintedEventBytes, {style.schema}));
         }
     } else if (table.payloads == Payloads::States) {
-        footer = formatStates(std::span(table.rows).first(count));
+        footer = formatStates(std::span(table.rows).first(count),
+                              {style.schema, payload::PayloadRole::State});
     }
     if (count < table.rows.size()) {
         footer += "Use --json for all " + std::to_string(table.rows.size()) + " rows.\n";
@@ -172,7 +188,8 @@ std::string stateReportText(const diagnosis::StateReport& report, const TextStyl
     return text;
 }
 
-std::vector<JsonLine> stateReportJson(const diagnosis::StateReport& report, base::WallTime wall) {
+std::vector<JsonLine> stateReportJson(const diagnosis::StateReport& report, base::WallTime wall,
+                                      const payload::SchemaRef& schema) {
     std::vector<JsonLine> objects;
     for (const diagnosis::StateTable& table : report.tables) {
         for (const diagnosis::StateRow& row : table.rows) {
@@ -185,6 +202,10 @@ std::vector<JsonLine> stateReportJson(const diagnosis::StateReport& report, base
                 if (const auto json = app_protocols::toCanonicalJson(*row.payload)) {
                     line.add("json", *json);
                 }
+                const auto role = table.payloads == Payloads::States
+                                      ? payload::PayloadRole::State
+                                      : payload::PayloadRole::Message;
+                line.addIfNotNull("named", events::makeNamedObject(*row.payload, {schema, role}));
             }
             objects.push_back(std::move(line));
         }

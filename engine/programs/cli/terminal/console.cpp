@@ -36,10 +36,11 @@ base::Error makeOptionError(ConsoleArguments& arguments) {
 
 /// Consumes the options before the first operand, in any order. `takeOther` consumes one option of
 /// the command itself, or returns false.
-base::Result<PayloadOptions> takeOptions(ConsoleArguments& arguments,
-                                         const std::function<bool()>& takeOther) {
+base::Result<PayloadOptions> takeOptions(
+    ConsoleArguments& arguments, const std::function<bool()>& takeOther,
+    payload::PayloadRole role = payload::PayloadRole::Message) {
     const auto takeName = [&arguments](std::string_view name) { return arguments.takeIf(name); };
-    PayloadOptions options;
+    PayloadOptions options{{.schema = {arguments.schema(), role}}};
     while (arguments.isNextOption()) {
         const auto name = std::ranges::find_if(PayloadOptions::kNames, takeName);
         if (name != std::end(PayloadOptions::kNames)) {
@@ -244,8 +245,9 @@ ParseResult parseConnectivity(ConsoleArguments& arguments) {
 
 ParseResult parseMeta(ConsoleArguments& arguments) {
     session::SetMetaCommand set;
-    const auto options =
-        takeOptions(arguments, [&] { return takeFlag(arguments, "--yes", set.confirmed); });
+    const auto options = takeOptions(
+        arguments, [&] { return takeFlag(arguments, "--yes", set.confirmed); },
+        payload::PayloadRole::Meta);
     if (!options) {
         return options.error();
     }
@@ -548,7 +550,8 @@ std::vector<std::string> commandOptions(std::string_view command) {
 
 }  // namespace
 
-base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
+base::Result<ConsoleLine> parseConsoleLine(std::string_view text,
+                                           const payload::SchemaRef& schema) {
     auto tokens = tokenize(text);
     if (!tokens) {
         return tokens.error();
@@ -557,7 +560,7 @@ base::Result<ConsoleLine> parseConsoleLine(std::string_view text) {
         return base::Error{base::phrase("No command entered. Run \"help\" to list the commands.")};
     }
     const std::string name = tokens->front().text;
-    ConsoleArguments arguments(text, *std::move(tokens));
+    ConsoleArguments arguments(text, *std::move(tokens), schema);
     if (name == "help") {
         return ConsoleLine(HelpRequest{arguments.empty() ? "" : arguments.takeNext()});
     }

@@ -8,6 +8,7 @@
 #include "engine/common/base/phrase.h"
 #include "engine/common/base/result.h"
 #include "engine/monitor/session/command.h"
+#include "engine/payload/schema.h"
 
 namespace swimscope::cli {
 
@@ -21,7 +22,8 @@ using ConsoleLine = std::variant<session::SessionCommand, HelpRequest, QuitReque
 
 /// Parses one console line; helpText() describes the grammar. An error states what was expected.
 /// Double quotes group words, and `\"` and `\\` are escapes inside them.
-base::Result<ConsoleLine> parseConsoleLine(std::string_view line);
+base::Result<ConsoleLine> parseConsoleLine(std::string_view line,
+                                           const payload::SchemaRef& schema = {});
 
 /// Returns the usage and a short description of every console command.
 std::string helpText();

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/common/base/result.h"
+#include "engine/payload/schema.h"
 
 namespace swimscope::cli {
 
@@ -34,8 +35,12 @@ std::string quoteToken(const std::string& word);
 /// Cursor over the tokens that follow the command name on a console line.
 class ConsoleArguments {
 public:
-    ConsoleArguments(std::string_view line, std::vector<ConsoleToken> tokens)
-        : m_line(line), m_tokens(std::move(tokens)) {}
+    ConsoleArguments(std::string_view line, std::vector<ConsoleToken> tokens,
+                     payload::SchemaRef schema = {})
+        : m_line(line), m_tokens(std::move(tokens)), m_schema(std::move(schema)) {}
+
+    /// Returns the schema with which a payload on the line is encoded.
+    const payload::SchemaRef& schema() const { return m_schema; }
 
     bool empty() const { return m_next == m_tokens.size(); }
     std::size_t remaining() const { return m_tokens.size() - m_next; }
@@ -51,6 +56,7 @@ public:
 private:
     std::string_view m_line;
     std::vector<ConsoleToken> m_tokens;
+    payload::SchemaRef m_schema;
     std::size_t m_next = 1;
 };
 

@@ -1,6 +1,7 @@
 #include "engine/programs/cli/terminal/payload_options.h"
 
 #include <charconv>
+#include <chrono>
 #include <utility>
 
 namespace swimscope::cli {
@@ -13,7 +14,7 @@ base::Status PayloadOptions::set(std::string_view name, std::string_view value) 
                 base::phrase("Invalid format: expected text, hex, json, msgpack, protobuf or gob")};
         }
     } else if (name == "--sample") {
-        PayloadOptions format;
+        PayloadOptions format{{.schema = source.schema}};
         if (!payload::namesPayloadFormat(value)) {
             format.source.syntax = payload::PayloadSource::Syntax::Hex;
         }
@@ -38,7 +39,7 @@ base::Result<base::Bytes> PayloadOptions::encode(const std::string& text) const 
     if (!input) {
         return base::Error{input.error().text};
     }
-    auto encoded = payload::encodePayload(*input);
+    auto encoded = payload::encodePayload(*input, source.schema, std::chrono::system_clock::now());
     if (!encoded) {
         return base::Error{encoded.error().text};
     }

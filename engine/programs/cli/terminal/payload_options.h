@@ -14,7 +14,7 @@ namespace swimscope::cli {
 struct PayloadOptions {
     /// Sets the option `name`, which must be one of kNames. Fails if `value` is invalid.
     base::Status set(std::string_view name, std::string_view value);
-    /// Fails with the reason and its position in `text`.
+    /// Fails with the reason and its position in `text`. `now()` is the time of this call.
     base::Result<base::Bytes> encode(const std::string& text) const;
 
     static constexpr std::string_view kNames[] = {"--format", "--sample", "--type-byte"};

@@ -25,12 +25,13 @@ std::string_view environmentValue(const char* name) {
 
 }  // namespace
 
-TextStyle detectTextStyle(int descriptor) {
+TextStyle detectTextStyle(int descriptor, payload::SchemaRef schema) {
     const bool allowsColor =
         environmentValue("NO_COLOR").empty() && environmentValue("TERM") != "dumb";
     // Verbose output is never truncated.
     return {logging::isVerbose() ? 0 : platform::terminalWidth(descriptor),
-            platform::isTerminal(descriptor) && allowsColor, logging::isVerbose()};
+            platform::isTerminal(descriptor) && allowsColor, logging::isVerbose(),
+            std::move(schema)};
 }
 
 int writeText(int descriptor, std::string_view text) {

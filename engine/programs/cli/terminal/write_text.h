@@ -16,7 +16,7 @@ struct Stdio {
 
 /// Returns the width of the terminal, and enables color unless NO_COLOR is set or TERM is "dumb".
 /// Returns the plain style if `descriptor` is not a terminal.
-TextStyle detectTextStyle(int descriptor);
+TextStyle detectTextStyle(int descriptor, payload::SchemaRef schema = {});
 
 /// Writes all of `text` to a descriptor, blocking for a slow reader. Returns 0 on success or if the
 /// reader has closed its end, and otherwise the errno value.

@@ -5,6 +5,7 @@
 #include "engine/node/app_protocols/app_protocol.h"
 #include "engine/node/app_protocols/limits.h"
 #include "engine/node/app_protocols/tags.h"
+#include "tests/support/sensor_schema.h"
 
 namespace swimscope::app_protocols {
 namespace {
@@ -24,6 +25,15 @@ TEST(DisplayTags, FlattensMsgpack) {
     base::Bytes meta;
     ASSERT_TRUE(base::fromHex("82 a17a a161 a168 81 a170 50", meta));
     EXPECT_EQ(readDisplayTags(meta), (Tags{{"z", "a"}, {"h.p", "80"}}));
+}
+
+TEST(DisplayTags, NamedProtobufHasItsOmittedZeros) {
+    const payload::SchemaRef schema = test::loadSensorSchema({"meta=Reading"});
+    EXPECT_EQ(
+        readDisplayTags(base::asBytes("\x0a\x01z"), schema),
+        (Tags{
+            {"room", "z"}, {"temp", "0"}, {"unit", "KELVIN"}, {"id", "0"}, {"is_stale", "false"}}));
+    EXPECT_EQ(readDisplayTags({}, schema), Tags());
 }
 
 TEST(DisplayTags, DecodesEscapes) {

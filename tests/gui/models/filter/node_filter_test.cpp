@@ -111,26 +111,28 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expectedError");
         QTest::newRow("field") << "color:red"
-                               << "Unknown field “color”. Valid fields: state, name";
+                               << "Unknown field \"color\". Valid fields: state, name";
         QTest::newRow("state") << "state:ill"
-                               << "Invalid value for “state”: expected one of alive, suspect";
+                               << "Invalid value for \"state\": expected one of alive, suspect";
         QTest::newRow("number") << "rtt>fast"
-                                << "Invalid value for “rtt”: expected a number (example: rtt>50)";
+                                << "Invalid value for \"rtt\": expected a number (example: rtt>50)";
         QTest::newRow("time")
             << "lastseen>fast"
-            << "Invalid value for “lastseen”: expected a duration (example: lastseen>10s)";
+            << "Invalid value for \"lastseen\": expected a duration (example: lastseen>10s)";
         QTest::newRow("agreement")
             << "agree:never"
-            << "Invalid value for “agree”: expected a number (example: agree>50)";
+            << "Invalid value for \"agree\": expected a number (example: agree>50)";
         QTest::newRow("comparison of suspectedby")
             << "suspectedby>3"
-            << "Field “suspectedby” does not support the “>” operator";
+            << "Field \"suspectedby\" does not support the \">\" operator";
         QTest::newRow("comparison of text") << "name>3"
-                                            << "Field “name” does not support the “>” operator";
-        QTest::newRow("comparison of number") << "rtt~3"
-                                              << "Field “rtt” does not support the “~” operator";
-        QTest::newRow("comparison of state") << "state~al"
-                                             << "Field “state” does not support the “~” operator";
+                                            << "Field \"name\" does not support the \">\" operator";
+        QTest::newRow("comparison of number")
+            << "rtt~3"
+            << "Field \"rtt\" does not support the \"~\" operator";
+        QTest::newRow("comparison of state")
+            << "state~al"
+            << "Field \"state\" does not support the \"~\" operator";
         QTest::newRow("unclosed parenthesis") << "(state:dead"
                                               << "Missing closing parenthesis";
         QTest::newRow("unmatched parenthesis") << "state:dead)"

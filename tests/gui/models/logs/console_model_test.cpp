@@ -27,6 +27,7 @@ class ConsoleModelTest : public QObject {
     }
     QString matching(const char* filter) {
         m_console->setFilter(filter);
+        m_console->finishSearch();
         return column();
     }
     static swimscope::events::JournalHistory makeHistory(std::vector<Entry> entries) {
@@ -249,6 +250,20 @@ private Q_SLOTS:
         record.isUpdate = true;
         apply(EventBuilder().addMessage(record));
         QCOMPARE(added.count(), 300);
+    }
+
+    void searchesInSlicesAndCountsWhatItCannotRead() {
+        EventBuilder builder;
+        for (int i = 0; i < 40; ++i) {
+            builder.message("a", R"({"pad":")" + std::string(50'000, 'x') + R"(","n":)" +
+                                     std::to_string(i) + "}");
+        }
+        apply(builder.addMessage({.id = 999, .time = kStart, .omitted = 20}));
+        m_console->setFilter("field.n>=38");
+        QVERIFY(m_console->isSearching());
+        QTRY_VERIFY(!m_console->isSearching());
+        QCOMPARE(m_console->rowCount(), 2);
+        QCOMPARE(m_console->countUnsearchedMessages(), 1);
     }
 
     void filtersByNodeTextAndDirection() {

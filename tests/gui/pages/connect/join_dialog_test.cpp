@@ -8,6 +8,7 @@
 
 #include "engine/node/app_protocols/tags.h"
 #include "tests/gui/support/test_program.h"
+#include "tests/support/sensor_schema.h"
 
 namespace swimscope::gui::test {
 
@@ -134,6 +135,17 @@ private Q_SLOTS:
                     "call\"}"));
         typeFields(dialog, {"", "", "", ""});
         QVERIFY(dialog.edits() == JoinConsent());
+    }
+
+    void encodesMetadataWithFieldNames() {
+        events::JoinPlan plan = makePlan("\x0a\x01z\x10\x02");
+        plan.meta.clear();
+        JoinDialog dialog(plan, "kv", false, nullptr);
+        dialog.useSchema(swimscope::test::loadSensorSchema({"meta=Reading"}));
+        QVERIFY(dialog.findChildren<QLabel*>("joinFieldCell").last()->text().contains("room"));
+        dialog.findChild<QPlainTextEdit*>("joinMetaText")
+            ->insertPlainText(R"(protobuf({"temp": -1}))");
+        QVERIFY(dialog.edits().meta == base::toBytes("\x10\x01"));
     }
 
     void fieldsTakeTheFormatOfThePeer() {

@@ -66,6 +66,26 @@ class SavedMessageMenuTest : public QObject {
 private Q_SLOTS:
     void init() { QDir(SavedMessages::defaultDirectory()).removeRecursively(); }
 
+    void keepsTheCallForTheTimeOfTheSend() {
+        const QString text = R"(msgpack({"at": now("ms")}))";
+        MessageComposer first;
+        first.findChild<QPlainTextEdit*>("payloadText")->insertPlainText(text);
+        saveDraft(first, "heartbeat");
+
+        MessageComposer second;
+        second.setNodes({"a"});
+        findItem(second, "heartbeat")->trigger();
+        QCOMPARE(second.findChild<QPlainTextEdit*>("payloadText")->toPlainText(), text);
+        second.setTarget("a");
+        QByteArray sent;
+        connect(&second, &MessageComposer::sendRequested, this,
+                [&sent](const OutgoingMessage& message) { sent = message.payload; });
+        const qint64 before = QDateTime::currentMSecsSinceEpoch();
+        second.findChild<QPushButton*>("sendButton")->click();
+        QCOMPARE(sent.left(5).toHex(), "81a26174cf");
+        QVERIFY(sent.mid(5).toHex().toLongLong(nullptr, 16) >= before);
+    }
+
     void loadsInAnotherWindowWithoutSendingOrRecipients() {
         const QByteArray payload = R"({"Content":"U0VUIGNvbG9yIGJsdWUNCg=="})";
         MessageComposer first;

@@ -6,6 +6,7 @@
 #include "gui/models/logs/packet_log_model.h"
 #include "gui/models/member_views/member_views_model.h"
 #include "gui/models/nodes/node_table_model.h"
+#include "gui/models/payload/decoding_model.h"
 #include "gui/models/status/findings_model.h"
 #include "gui/models/status/session_status.h"
 #include "tests/gui/support/images.h"
@@ -25,12 +26,13 @@ class SessionPagesTest : public QObject {
     PacketLogModel m_packets;
     SessionStatus m_status;
     HistoryModel m_history;
+    DecodingModel m_decoding;
 
 private Q_SLOTS:
 
     void hasAccessibleNames() {
         SessionPages pages({m_nodes, m_memberViews, m_links, m_findings, m_console, m_packets,
-                            m_status, m_history});
+                            m_status, m_history, m_decoding});
         QCOMPARE(findUnnamedWidgets(pages).join('\n'), QString());
     }
 };

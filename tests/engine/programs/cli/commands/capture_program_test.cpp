@@ -11,6 +11,7 @@
 #include "engine/node/app_protocols/serf/serf_codec.h"
 #include "tests/engine/programs/cli/json_lines.h"
 #include "tests/support/gossip_capture.h"
+#include "tests/support/sensor_schema.h"
 
 namespace swimscope::cli {
 namespace {
@@ -99,6 +100,30 @@ protected:
     std::string output;
     std::string errors;
 };
+
+TEST_F(CaptureProgram, FiltersMessagesByNamedFields) {
+    const test::ScratchFolder folder;
+    const std::string proto = folder.write("sensor.proto", test::kSensorProto);
+    send(1, 2, user("\x07\x0a\x05heath\x10\x90\x03"));
+    send(1, 2, user("\x07\x0a\x04hall\x10\x10"));
+    send(1, 2, user("\x07\x08\x01"));
+    const auto select = [&](const std::string& expression) {
+        EXPECT_EQ(replay({"--proto", proto, "--proto-type", "7=Reading", "--filter", expression}),
+                  0);
+        return selectLines(output, "message");
+    };
+    const nlohmann::json hot = select("field.temp>90");
+    ASSERT_EQ(hot.size(), 1U);
+    EXPECT_EQ(hot[0]["named"].dump(),
+              R"({"fits":true,"type":"home.Reading","value":{"room":"heath","temp":200}})");
+    EXPECT_EQ(hot[0]["decoded"]["text"], R"({"1":"heath","2":400})");
+    EXPECT_TRUE(hasError("The filter matches 1 of 3 messages."));
+    EXPECT_EQ(select("field.1=1").at(0).at("named").at("fits"), false);
+
+    EXPECT_EQ(replay({"--filter", "temp>90"}), 2);
+    EXPECT_EQ(replay({"--proto", proto, "--proto-type", "Absent"}), 2);
+    EXPECT_EQ(replay({"--proto", folder.write("draft.proto", "message {")}), 2);
+}
 
 TEST_F(CaptureProgram, EqualUdpMessagesShareARecordWhileCopiesKeepComing) {
     send(2, 1, user("a"));

@@ -1,0 +1,1 @@
+swimscope_add_layer(filter LINKS swimscope_events)
