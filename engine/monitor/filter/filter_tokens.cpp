@@ -77,21 +77,29 @@ private:
         return taken;
     }
 
+    /// As free text, the three words of "rtt > 50" would select unrelated rows.
+    bool startsWithDetachedComparison() const {
+        if (m_tokens.empty() || m_tokens.back().kind != FilterToken::Kind::Term) {
+            return false;
+        }
+        const FilterToken& word = m_tokens.back();
+        // Free text can start with a colon, as in ::1.
+        const std::string_view signs = word.path ? ":=~<>" : "=~<>";
+        return word.comparison.empty() &&
+               (signs.contains(m_rest.front()) || m_rest.starts_with("!="));
+    }
+
     void readToken() {
+        if (startsWithDetachedComparison()) {
+            const std::string sign = m_rest.starts_with("!=") ? take(2) : readComparison();
+            m_error = base::phrase("Remove the spaces around \"{0}\", or quote the text", sign);
+            return;
+        }
         // In the order of FilterToken::Kind.
         constexpr std::string_view kOperators = "()|!";
         if (const std::size_t index = kOperators.find(m_rest.front()); index != kOperators.npos) {
             m_tokens.push_back({static_cast<FilterToken::Kind>(index)});
             take(1);
-            return;
-        }
-        // As free text, the three words of "rtt > 50" would select unrelated rows.
-        const bool followsWord = !m_tokens.empty() &&
-                                 m_tokens.back().kind == FilterToken::Kind::Term &&
-                                 m_tokens.back().comparison.empty();
-        if (followsWord && std::string_view("=~<>").contains(m_rest.front())) {
-            m_error = base::phrase("Remove the spaces around \"{0}\", or quote the text",
-                                   readComparison());
             return;
         }
         FilterToken& token = m_tokens.emplace_back();

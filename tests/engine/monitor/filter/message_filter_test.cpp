@@ -103,7 +103,10 @@ TEST_F(MessageFilter, AnErrorShowsTheRightSpelling) {
     };
     EXPECT_TRUE(findError("temp>90").contains("write field.temp"));
     EXPECT_TRUE(findError("field.temp>hot").contains("expected a number"));
-    EXPECT_TRUE(findError("field.temp > 90").starts_with("Remove the spaces"));
+    for (const char* spaced : {"field.temp > 90", "field.temp != 20", "field.room :hall"}) {
+        EXPECT_TRUE(findError(spaced).starts_with("Remove the spaces")) << spaced;
+    }
+    EXPECT_EQ(findError("ping ::1"), "");
     EXPECT_TRUE(findError("field.temp==90").starts_with("Invalid operator"));
 }
 
