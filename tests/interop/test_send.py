@@ -113,11 +113,15 @@ class SendTest(Case):
         done = self.run_program("send", a.address, "--proto", proto, "--proto-type", "7=Put",
                                 "--to", f"a, {b.address}", text)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn(b'"delta":-3', done.stdout)
         for peer in (a, b):
-            payload = bytes.fromhex(peer.wait_event("message")["hex"])
+            peer.wait_event("message")
+            payload = bytes.fromhex(peer.events("message")[0]["hex"])
             self.assertEqual(payload[:4], b"\x07\x08\x05\x11")
             self.assertIn(int.from_bytes(payload[4:], "little"), range(start, time.time_ns() // 10**6 + 1))
+        done = self.run_program("send", a.address, "--broadcast", "--force", "--bind", self.network.address(),
+                                "--proto", proto, "--meta", 'protobuf("Put", {"delta": -3})', "x")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        a.wait_event("join", meta="\x08\x05")
 
     def check_edited_records(self, name, revision_key, raw_key):
         """Lets Go encode random records, edits two values of each, and lets Go decode the result."""
@@ -192,9 +196,9 @@ class SendTest(Case):
         agent = SerfAgent("agent", self.network.address())
         command = ["send", agent.address, "--bind", self.network.address()]
         self.assertIn(b"--event", self.run_program(*command, "--broadcast", "x").stderr)
-        self.assertIn(b"too large", self.run_program(*command, "--event", "deploy", "x" * 600).stderr)
+        self.assertIn(b"too large", self.run_program(*command, "--event", "deploy", "x" * 1100).stderr)
         self.assertEqual(set(agent.members()), {"agent"})
-        report = json.loads(self.run_program(*command, "--event", "deploy", "v2", "--json").stdout)
+        report = json.loads(self.run_program(*command, "--event", "deploy", "x" * 900, "--json").stdout)
         self.assertTrue(report["ok"], report)
         self.assertEqual([(row["node"], row["status"]) for row in report["message"]["recipients"]],
                          [("agent", "confirmed")])

@@ -12,6 +12,7 @@
 
 #include "engine/monitor/session/settings/setting_table.h"
 #include "engine/monitor/session/settings/settings.h"
+#include "tests/support/scratch_folder.h"
 
 namespace swimscope::test {
 
@@ -38,6 +39,13 @@ public:
 
     /// Returns a valid value that is not the default. Throws if no candidate suits the row.
     session::SettingValue findSample(const session::Setting& row) const {
+        // The programs load a schema while they parse their options.
+        if (row.key == "proto") {
+            return {m_folder.write("key.proto", "message Key {}")};
+        }
+        if (row.key == "proto_type") {
+            return {"google.protobuf.Empty"};
+        }
         for (const std::string& candidate :
              std::vector<std::string>{"true", "false", "3", "20s", "20000", "wan", "serf", "join",
                                       "always", "merge", "svc/b", "off", "a=b", "10.0.0.9:7000",
@@ -133,6 +141,7 @@ public:
     }
 
 private:
+    const ScratchFolder m_folder;
     const std::string m_file =
         std::filesystem::temp_directory_path() / ("swimscope-keys-" + std::to_string(::getpid()));
 };

@@ -3,8 +3,34 @@
 #include <cstdio>
 
 #include "engine/monitor/filter/message_filter.h"
+#include "engine/payload/payload_source.h"
 
 namespace swimscope::options {
+
+namespace {
+
+void encodeNamedPayload(const std::string& option, const payload::PayloadSchema& schema,
+                        std::optional<base::Bytes>& bytes) {
+    const std::string text(bytes ? base::asText(*bytes) : "");
+    if (!schema.schema || !payload::namesPayloadFormat(text)) {
+        return;
+    }
+    auto encoded =
+        payload::readPayloadSource(text).and_then([&schema](const payload::PayloadSource& source) {
+            return payload::encodePayload(source, schema);
+        });
+    if (!encoded) {
+        reject("Invalid " + option + ": " + encoded.error().text.english());
+    }
+    bytes = std::move(encoded->bytes);
+}
+
+}  // namespace
+
+void encodeLocalPayloads(const payload::SchemaRef& schema, session::LiveSettings& settings) {
+    encodeNamedPayload("--meta", {schema, payload::PayloadRole::Meta}, settings.meta);
+    encodeNamedPayload("--ack-payload", {schema, payload::PayloadRole::Ack}, settings.ackPayload);
+}
 
 payload::LoadedSchema loadGivenSchema(const GivenSettings& given) {
     session::SettingValues values = given.values;

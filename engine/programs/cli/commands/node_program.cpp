@@ -397,6 +397,7 @@ void addNodeOptions(CLI::App& app, NodeProgramOptions& options, options::GivenSe
 void applyNodeSettings(const options::GivenSettings& given, NodeProgramOptions& options) {
     options::rejectIfFailed(given.applyTo(options.settings));
     options.schema = options::loadGivenSchema(given);
+    options::encodeLocalPayloads(options.schema.schema, options.settings);
     if (!diagnosis::knownProducts().find(options.settings.app).traits().join.isUseful) {
         options::reject("Invalid application for a node: expected " + formatJoinableApplications() +
                         ". To observe the cluster instead, run swimscope-node status.");

@@ -457,8 +457,8 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         app.add_option_function<std::string>(name, store, help)->type_name(type);
     };
     addEncodingOption("--format", "FORMAT",
-                      "Encode the payload as text, hex, json, msgpack, protobuf or gob; write the "
-                      "last three as Swimscope shows them (default: the format that the payload "
+                      "Encode the payload as text, hex, json, msgpack, protobuf or gob (default: "
+                      "the format that the payload "
                       "names, as in msgpack({...}), or else text)");
     addEncodingOption("--type-byte", "N",
                       "Put this byte, from 0 to 255, before the payload (default: none)");
@@ -483,6 +483,7 @@ options::Parsed<SendProgramOptions> parseSendOptions(options::Arguments argument
         rejectUnusedSendOptions(app, options);
         options::rejectIfFailed(given.applyTo(options.settings));
         options.encoding.source.schema = {options::loadGivenSchema(given).schema};
+        options::encodeLocalPayloads(options.encoding.source.schema.schema, options.settings);
         for (const auto& [name, value] : encoding) {
             options::rejectIfFailed(options.encoding.set(name, value));
         }

@@ -48,7 +48,7 @@ private Q_SLOTS:
             entries << menu->menu()->actions();
         }
         entries.removeIf([](const QAction* entry) { return entry->isSeparator(); });
-        QCOMPARE(entries.size(), 35);
+        QCOMPARE(entries.size(), 36);
         for (const QToolButton* button : m_fixture.window->findChildren<QToolButton*>()) {
             QVERIFY2(!entries.contains(button->defaultAction()), qPrintable(button->text()));
         }

@@ -363,7 +363,7 @@ private Q_SLOTS:
     void countsTheConsulEnvelopeAndRefusesEventsForNomad() {
         useSerfLimits();
         eventName().setText("deploy");
-        editor().setPlainText(QString(440, 'x'));
+        editor().setPlainText(QString(952, 'x'));
         QCOMPARE(m_composer->validationError(), QString());
         m_composer->setNodes({"agent"}, {{"agent", {findProduct("consul")}}});
 

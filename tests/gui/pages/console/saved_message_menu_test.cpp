@@ -187,7 +187,7 @@ private Q_SLOTS:
     void keepsAFileOfANewerVersion() {
         store().save({"a", {.payload = "1"}});
         QFile file(listFiles().first());
-        const QByteArray text = R"({"version": 3, "name": "a", "delivery": "tcp", "base64": ""})";
+        const QByteArray text = R"({"version": 4, "name": "a", "delivery": "tcp", "base64": ""})";
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(text);
         file.close();

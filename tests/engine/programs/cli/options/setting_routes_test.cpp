@@ -110,6 +110,11 @@ TEST(SettingRoute, RemoteEngineReceivesTheEffectOfEveryRow) {
         request.settings.allowUpload = false;
         request.settings.keyFile.clear();
         request.settings.capture.clear();
+        // Only the front end decodes payloads with these fields.
+        request.settings.protoPaths.clear();
+        request.settings.protoTypes.clear();
+        request.settings.messageColumns.clear();
+        request.settings.stateColumns.clear();
         EXPECT_TRUE(std::get<remote::StartRequest>(*received).settings == request.settings)
             << row.key;
     }

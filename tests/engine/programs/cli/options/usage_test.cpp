@@ -109,7 +109,8 @@ TEST_F(CommandUsage, ErrorsGiveANextStep) {
     expectError("status", {"--watch"}, "such as 500ms");
     expectError("status", {"--rate", "x"}, "Invalid --rate: expected a number");
     expectError("status", {"--label", "a", "--label", "b"}, "Cannot repeat --label");
-    expectError("status", {"a", "--app", "consul"}, "use serf for Consul");
+    expectError("status", {"a", "--app", "console"}, "use serf for Consul");
+    EXPECT_EQ(parse("status", {"a", "--app", "consul"}).error, "");
     expectError("serve", {"a.toml"}, "Missing --config. Example: swimscope-node serve --config");
     expectError("simulate", {"10"}, "\"10\". Example: swimscope-node simulate --nodes");
 }
