@@ -46,6 +46,8 @@ bool isInRanges(char32_t code, std::span<const CodePointRange> ranges) {
     return false;
 }
 
+constexpr auto isNotPrintableAscii = [](std::uint8_t byte) { return byte < ' ' || byte > '~'; };
+
 bool isControl(BytesView sequence) {
     const std::uint8_t first = sequence[0];
     if (sequence.size() == 1) {
@@ -209,7 +211,7 @@ bool isLatinSpoof(std::string_view text) {
 namespace {
 
 /// Escapes invalid UTF-8, control characters and every code point for which `isPlain` returns
-/// false.
+/// false. Of a run of printable ASCII, which is always plain, `isPlain` receives only the start.
 template <typename IsPlain>
 std::string escaped(std::string_view text, IsPlain isPlain) {
     std::string out;
@@ -220,7 +222,11 @@ std::string escaped(std::string_view text, IsPlain isPlain) {
         rest = rest.subspan(sequence.size());
         const bool isPrintable = length > 0 && !isControl(sequence) && sequence[0] != '\n';
         if (isPrintable && isPlain(decodeCodePoint(sequence))) {
-            out += asText(sequence);
+            const auto end =
+                length == 1 ? std::ranges::find_if(rest, isNotPrintableAscii) : rest.begin();
+            const auto runLength = static_cast<std::size_t>(end - rest.begin());
+            out += asText(BytesView(sequence.data(), length + runLength));
+            rest = rest.subspan(runLength);
             continue;
         }
         for (const std::uint8_t byte : sequence) {
@@ -307,7 +313,6 @@ bool isPrintableUtf8(BytesView bytes) {
         if (length == 0 || isControl(bytes.first(length))) {
             return false;
         }
-        const auto isNotPrintableAscii = [](std::uint8_t byte) { return byte < ' ' || byte > '~'; };
         bytes = {std::ranges::find_if(bytes.subspan(length), isNotPrintableAscii), bytes.end()};
     }
     return true;

@@ -28,8 +28,14 @@ int foldCase(Char c) {
 
 template <typename View>
 int compareNames(const View first, const View second) {
-    View a = first;
-    View b = second;
+    // The names of a cluster share long prefixes. A number must stay whole.
+    auto common =
+        static_cast<std::size_t>(std::ranges::mismatch(first, second).in1 - first.begin());
+    while (common > 0 && !findLeadingDigits(first.substr(common - 1, 1)).empty()) {
+        --common;
+    }
+    View a = first.substr(common);
+    View b = second.substr(common);
     while (!a.empty() && !b.empty()) {
         const View digitsA = findLeadingDigits(a);
         const View digitsB = findLeadingDigits(b);

@@ -172,15 +172,16 @@ const std::vector<Argument>& Phrase::arguments() const {
 std::string Phrase::english() const {
     const std::string pattern = reword(englishTemplate());
     std::string result;
-    for (const char* at = pattern.c_str(); *at != '\0'; ++at) {
-        if (*at != '{') {
-            result += *at;
-            continue;
-        }
-        const Argument& argument = arguments()[static_cast<std::size_t>(at[1] - '0')];
-        result += argument.nested.empty() ? argument.text : argument.nested.english();
-        at += 2;
+    std::size_t done = 0;
+    for (std::size_t at = pattern.find('{'); at != std::string::npos;
+         at = pattern.find('{', done)) {
+        const Argument& argument = arguments()[static_cast<std::size_t>(pattern[at + 1] - '0')];
+        result.append(pattern, done, at - done);
+        result +=
+            argument.nested.empty() ? std::string_view(argument.text) : argument.nested.english();
+        done = at + 3;
     }
+    result.append(pattern, done);
     return result;
 }
 

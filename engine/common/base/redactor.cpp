@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bitset>
 #include <charconv>
+#include <cstdint>
+#include <cstring>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -138,7 +140,7 @@ public:
     explicit KeyMatcher(const std::vector<Bytes>& keys) {
         for (const Bytes& key : keys) {
             for (const std::string& encoding : listKeyEncodings(key)) {
-                m_firstPairs.set(readPair(encoding));
+                m_prefixHashes.set(hashPrefix(encoding));
                 m_encodings.insert(encoding);
             }
         }
@@ -147,8 +149,8 @@ public:
     std::string mask(std::string_view data, int escapeDepth = kMaxEscapeDepth) const {
         std::string masked(data);
         for (std::size_t at = 0; at + kMinKeyPrefix <= data.size(); ++at) {
-            const std::string_view rest = data.substr(at);
-            if (m_firstPairs[readPair(rest)]) {
+            if (const std::string_view rest(data.data() + at, data.size() - at);
+                m_prefixHashes[hashPrefix(rest)]) {
                 std::fill_n(masked.data() + at, measureKey(rest), '*');
             }
         }
@@ -179,8 +181,12 @@ private:
         }
     }
 
-    static std::size_t readPair(std::string_view data) {
-        return std::size_t{asBytes(data)[0]} << 8 | asBytes(data)[1];
+    /// Returns 16 bits for the first kMinKeyPrefix bytes, which every match has.
+    static std::size_t hashPrefix(std::string_view data) {
+        std::uint64_t prefix = 0;
+        static_assert(sizeof(prefix) == kMinKeyPrefix);
+        std::memcpy(&prefix, data.data(), sizeof(prefix));
+        return static_cast<std::size_t>(prefix * 0x9e3779b97f4a7c15 >> 48);
     }
 
     /// Returns the length of the longest key at the start of `data`, or 0.
@@ -199,8 +205,7 @@ private:
     }
 
     std::set<std::string, std::less<>> m_encodings;
-    /// The first two bytes of every encoding.
-    std::bitset<1 << 16> m_firstPairs;
+    std::bitset<1 << 16> m_prefixHashes;
 };
 
 struct KeyRegistry {
