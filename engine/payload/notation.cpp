@@ -11,6 +11,18 @@ namespace swimscope::payload {
 
 namespace {
 
+ParsedNotation parseWithSpans(std::string_view text, NotationParser::Grammar grammar) {
+    using enum NotationParser::Output;
+    // A value needs about 150 bytes of memory, but only two of text.
+    if (text.size() > json::kMaxValues) {
+        if (ParsedNotation checked = NotationParser(text, grammar, Limits).parse();
+            checked.exceedsLimits) {
+            return checked;
+        }
+    }
+    return NotationParser(text, grammar, ValuesAndSpans).parse();
+}
+
 /// Pairs the children of two containers. Each step considers only those that have no partner yet.
 class ChildMatcher {
 public:
@@ -110,11 +122,11 @@ private:
 }  // namespace
 
 ParsedNotation parseNotation(std::string_view text) {
-    return NotationParser(text, NotationParser::Grammar::Notation).parse();
+    return parseWithSpans(text, NotationParser::Grammar::Notation);
 }
 
 ParsedNotation parseJsonDocument(std::string_view text) {
-    return NotationParser(text, NotationParser::Grammar::Json).parse();
+    return parseWithSpans(text, NotationParser::Grammar::Json);
 }
 
 std::size_t findInvalidUtf8(std::string_view text) {

@@ -17,9 +17,12 @@ namespace swimscope::payload {
 class NotationParser {
 public:
     enum class Grammar : std::uint8_t { Json, Notation };
+    /// The valid parts of the result. With Limits, those are the offset and the flags, and the
+    /// memory does not grow with the number of values.
+    enum class Output : std::uint8_t { Limits, Values, ValuesAndSpans };
 
-    NotationParser(std::string_view text, Grammar grammar)
-        : m_text(text), m_isJson(grammar == Grammar::Json) {}
+    NotationParser(std::string_view text, Grammar grammar, Output output)
+        : m_text(text), m_isJson(grammar == Grammar::Json), m_output(output) {}
 
     ParsedNotation parse() {
         if (!m_isJson) {
@@ -66,7 +69,8 @@ private:
     }
 
     void skipWhitespace() {
-        while (std::string_view(" \t\r\n").find(peek()) != m_text.npos) {
+        // The first test rejects nearly every character.
+        while (peek() <= ' ' && std::string_view(" \t\r\n").contains(peek())) {
             ++m_offset;
         }
     }
@@ -115,11 +119,15 @@ private:
         // Most containers are small, and moving their values costs more than reading them.
         constexpr std::size_t kUsualChildren = 4;
         parent.children.reserve(kUsualChildren);
-        span.children.reserve(kUsualChildren);
+        const bool hasSpans = m_output == Output::ValuesAndSpans;
+        span.children.reserve(hasSpans ? kUsualChildren : 0);
         do {
             skipWhitespace();
+            if (m_output == Output::Limits) {
+                parent.children.clear();
+            }
             json::Value& child = parent.children.emplace_back();
-            ValueSpan& childSpan = span.children.emplace_back();
+            ValueSpan& childSpan = hasSpans ? span.children.emplace_back() : span;
             childSpan.keyBegin = m_offset;
             if (parent.type == json::Type::Object && !readKey(child, depth)) {
                 return false;
@@ -300,6 +308,7 @@ private:
 
     const std::string_view m_text;
     const bool m_isJson;
+    const Output m_output;
     std::size_t m_offset = 0;
     std::size_t m_valueCount = 0;
     ParsedNotation m_result;

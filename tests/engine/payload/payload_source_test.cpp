@@ -58,6 +58,12 @@ TEST(PayloadSource, LocatesInvalidInput) {
               "Invalid value: expected an integer of at most 64 bits (line 1, column 2)");
     EXPECT_EQ(error(SourceSyntax::Msgpack, std::string(100'000, '[')),
               "Invalid JSON: too many values or nested levels");
+    std::string manyValues(2 * json::kMaxValues, ',');
+    for (std::size_t i = 0; i < manyValues.size(); i += 2) {
+        manyValues[i] = '0';
+    }
+    EXPECT_EQ(error(SourceSyntax::Msgpack, '[' + manyValues + "0]"),
+              "Invalid JSON: too many values or nested levels");
     const std::string nested = R"({"1": "a\"]", "2": [{}, {"3:bytes": "f"}]})";
     EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, nested}).error().offset, nested.find("\"3:"));
     EXPECT_EQ(encodePayload({SourceSyntax::Hex, "01 2 03"}).error().offset, 3u);
