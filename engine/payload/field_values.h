@@ -25,6 +25,11 @@ struct FieldValue {
 };
 using FieldValues = std::vector<FieldValue>;
 
+/// Like decodePayload() for the typed form, but protobuf can lack the fields that readField() does
+/// not need for `path`.
+DecodedPayload decodePayloadAlong(base::BytesView bytes, const FieldPath& path,
+                                  const PayloadSchema& schema);
+
 /// Returns the values at `path`, with one for each entry of a list on the way. `typed` has the
 /// typed form, and only the fields on the path are decoded further.
 ///

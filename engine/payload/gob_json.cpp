@@ -85,17 +85,22 @@ struct GobTypeUse {
 
 /// What a stream defines.
 struct GobSchema {
-    GobSchema() {
-        for (int id = 1; id <= static_cast<int>(GobKind::Interface); ++id) {
-            types[id].kind = static_cast<GobKind>(id);
-        }
-    }
     const GobType* find(GobTypeId id) const {
-        const auto found = types.find(id);
-        return found == types.end() ? nullptr : &found->second;
+        // Shared, because the detection creates a schema for each payload of any format.
+        static const std::map<GobTypeId, GobType> kBuiltInTypes = [] {
+            std::map<GobTypeId, GobType> builtIn;
+            for (int kind = 1; kind <= static_cast<int>(GobKind::Interface); ++kind) {
+                builtIn[kind].kind = static_cast<GobKind>(kind);
+            }
+            return builtIn;
+        }();
+        const auto& table = id <= static_cast<int>(GobKind::Interface) ? kBuiltInTypes : types;
+        const auto found = table.find(id);
+        return found == table.end() ? nullptr : &found->second;
     }
     bool hasKind(GobTypeId id, GobKind kind) const { return find(id) && find(id)->kind == kind; }
 
+    /// The types that the stream defines.
     std::map<GobTypeId, GobType> types;
     /// The encoded definitions with their IDs, in the order of the stream.
     std::vector<base::BytesView> definitions;

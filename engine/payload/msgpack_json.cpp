@@ -126,17 +126,19 @@ json::Value convertMsgpackFloat(base::BytesView bytes, PayloadForm form) {
                                       : json::Value();
 }
 
-json::Value convertMsgpackString(base::BytesView bytes, PayloadForm form) {
-    const base::BytesView content = base::asBytes(unpackScalar<std::string_view>(bytes));
-    if (form == PayloadForm::Typed && hasLengthMarker(bytes.front(), kBin8Marker)) {
-        return makeBytesCall(kBytesCall, content);
+/// Keeps the key of `out`.
+void convertMsgpackString(std::uint8_t marker, base::BytesView content, PayloadForm form,
+                          json::Value& out) {
+    if (form == PayloadForm::Typed && hasLengthMarker(marker, kBin8Marker)) {
+        replaceContent(out, makeBytesCall(kBytesCall, content));
+    } else if (base::isPrintableUtf8(content)) {
+        // The content decides between text and binary, because Go encodes byte slices as strings.
+        out.type = json::Type::String;
+        out.text = base::asText(content);
+    } else {
+        replaceContent(out, form == PayloadForm::Typed ? makeBytesCall(kStringCall, content)
+                                                       : makeHexString(content));
     }
-    // The content decides between text and binary, because Go encodes byte slices as strings.
-    if (base::isPrintableUtf8(content)) {
-        return json::makeString(base::asText(content));
-    }
-    return form == PayloadForm::Typed ? makeBytesCall(kStringCall, content)
-                                      : makeHexString(content);
 }
 
 json::Value convertMsgpackExtension(base::BytesView bytes, PayloadForm form) {
@@ -155,6 +157,7 @@ json::Value convertMsgpackExtension(base::BytesView bytes, PayloadForm form) {
     return call;
 }
 
+/// Converts any scalar except a string.
 json::Value convertMsgpackScalar(base::BytesView bytes, PayloadForm form) {
     switch (msgpackTypeOf(bytes.front())) {
         case MsgpackType::Unsigned:
@@ -162,8 +165,6 @@ json::Value convertMsgpackScalar(base::BytesView bytes, PayloadForm form) {
             return convertMsgpackInteger(bytes, form);
         case MsgpackType::Float:
             return convertMsgpackFloat(bytes, form);
-        case MsgpackType::String:
-            return convertMsgpackString(bytes, form);
         case MsgpackType::Extension:
             return convertMsgpackExtension(bytes, form);
         case MsgpackType::Bool:
@@ -230,8 +231,15 @@ private:
 
     bool readScalar(json::Value& value) {
         const std::size_t begin = offset();
-        if (!m_reader.skip()) {
+        const std::uint8_t first = m_bytes[begin];
+        const bool isString = msgpackTypeOf(first) == MsgpackType::String;
+        std::string_view text;
+        if (!(isString ? m_reader.readText(text) : m_reader.skip())) {
             return false;
+        }
+        if (isString) {
+            convertMsgpackString(first, base::asBytes(text), m_form, value);
+            return true;
         }
         replaceContent(value,
                        convertMsgpackScalar(m_bytes.subspan(begin, offset() - begin), m_form));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/common/base/redactor.h"
+#include "engine/payload/field_values.h"
 #include "engine/payload/gob_json.h"
 #include "engine/payload/gossip_keys.h"
 #include "engine/payload/json_document.h"
@@ -41,7 +42,7 @@ constexpr Candidate kDetectionOrder[] = {
 
 /// `bytes` must not be empty.
 std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::BytesView bytes,
-                                              PayloadForm form) {
+                                              PayloadForm form, WantedFields wanted = {}) {
     const PayloadCodec& codec = findPayloadCodec(candidate.syntax);
     if (codec.format == Format::Text && candidate.hasTypeByte && bytes.size() <= kMinTextRun) {
         return std::nullopt;
@@ -50,8 +51,10 @@ std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::
     if (isBareJson && form == PayloadForm::Typed && hasByteBeforeJson(bytes)) {
         return std::nullopt;
     }
-    std::optional<json::Value> value =
-        codec.decode(bytes.subspan(candidate.hasTypeByte ? 1 : 0), form);
+    const base::BytesView body = bytes.subspan(candidate.hasTypeByte ? 1 : 0);
+    std::optional<json::Value> value = codec.format == Format::Protobuf
+                                           ? decodeProtobuf(body, form, wanted)
+                                           : codec.decode(body, form);
     if (!value) {
         return std::nullopt;
     }
@@ -101,17 +104,18 @@ std::string unescapeBytes(std::string_view text) {
 base::Phrase formatLine(std::string_view text, std::size_t maxChars) {
     std::size_t end = 0;
     for (std::size_t count = 0; end < text.size() && count < maxChars; ++count) {
-        end += std::max<std::size_t>(base::utf8SequenceLength(base::asBytes(text.substr(end))), 1);
+        const base::BytesView rest = base::asBytes(text.substr(end));
+        end += rest.front() < 0x80 ? 1 : std::max<std::size_t>(base::utf8SequenceLength(rest), 1);
     }
     std::string line;
-    for (const char letter : text.substr(0, end)) {
-        if (letter == '\n') {
-            line += "\\n";
-        } else if (letter == '\t') {
-            line += "\\t";
-        } else {
-            line += letter;
+    for (std::string_view rest = text.substr(0, end); !rest.empty();) {
+        const auto next = std::ranges::find_if(rest, [](char c) { return c == '\n' || c == '\t'; });
+        line.append(rest.begin(), next);
+        if (next == rest.end()) {
+            break;
         }
+        line += *next == '\n' ? "\\n" : "\\t";
+        rest = {next + 1, rest.end()};
     }
     return base::verbatim(end < text.size() ? line + "…" : line);
 }
@@ -201,14 +205,15 @@ base::Phrase nameDetectedFormat(const DecodedPayload& payload) {
 
 /// Returns a Binary payload if no assigned type fits.
 DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
-                                  const PayloadSchema& schema) {
+                                  const PayloadSchema& schema, WantedFields wanted = {}) {
     DecodedPayload decoded;
     const auto tryType = [&](std::optional<std::uint8_t> typeByte) {
         const MessageType* type = schema.findAssignedType(typeByte);
         if (type == nullptr || decoded.type != nullptr) {
             return;
         }
-        if (auto named = decodeProtobuf(bytes.subspan(typeByte ? 1 : 0), form, *type)) {
+        if (auto named =
+                decodeProtobuf(bytes.subspan(typeByte ? 1 : 0), form, *type, nullptr, wanted)) {
             decoded = {.format = Format::Protobuf,
                        .typeByte = typeByte,
                        .value = std::move(named->value),
@@ -227,16 +232,34 @@ DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
     return decoded;
 }
 
-DecodedPayload detectPayload(base::BytesView bytes, PayloadForm form) {
+DecodedPayload detectPayload(base::BytesView bytes, PayloadForm form, WantedFields wanted) {
     if (bytes.empty()) {
         return {Format::Text};
     }
     for (const Candidate& candidate : kDetectionOrder) {
-        if (std::optional<DecodedPayload> decoded = decodeCandidate(candidate, bytes, form)) {
+        if (std::optional<DecodedPayload> decoded =
+                decodeCandidate(candidate, bytes, form, wanted)) {
             return *std::move(decoded);
         }
     }
     return {.isUntypedGob = isGobWithoutTypes(bytes) || isGobWithoutTypes(bytes.subspan(1))};
+}
+
+DecodedPayload decodeWantedFields(base::BytesView bytes, PayloadForm form,
+                                  const PayloadSchema& schema, WantedFields wanted) {
+    if (containsKeys(bytes)) {
+        return {Format::Keys};
+    }
+    if (bytes.size() > kMaxDecodedBytes) {
+        return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
+    }
+    DecodedPayload assigned = decodeAssignedType(bytes, form, schema, wanted);
+    if (assigned.type != nullptr) {
+        return assigned;
+    }
+    DecodedPayload detected = detectPayload(bytes, form, wanted);
+    detected.unfitType = assigned.unfitType;
+    return detected;
 }
 
 }  // namespace
@@ -248,19 +271,12 @@ base::Phrase DecodedPayload::describeFormat() const {
 }
 
 DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form, const PayloadSchema& schema) {
-    if (containsKeys(bytes)) {
-        return {Format::Keys};
-    }
-    if (bytes.size() > kMaxDecodedBytes) {
-        return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
-    }
-    DecodedPayload assigned = decodeAssignedType(bytes, form, schema);
-    if (assigned.type != nullptr) {
-        return assigned;
-    }
-    DecodedPayload detected = detectPayload(bytes, form);
-    detected.unfitType = assigned.unfitType;
-    return detected;
+    return decodeWantedFields(bytes, form, schema, {});
+}
+
+DecodedPayload decodePayloadAlong(base::BytesView bytes, const FieldPath& path,
+                                  const PayloadSchema& schema) {
+    return decodeWantedFields(bytes, PayloadForm::Typed, schema, path.steps);
 }
 
 std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {

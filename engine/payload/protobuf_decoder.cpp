@@ -104,6 +104,30 @@ void convertToMap(json::Value& entries, PayloadForm form) {
     }
 }
 
+/// The one field of a message that is wanted.
+struct WantedField {
+    /// 0 if the message has no such field.
+    std::uint32_t number = 0;
+    WantedFields inner{};
+};
+
+/// Returns nullopt if all fields are needed.
+std::optional<WantedField> findWantedField(const MessageType& type, WantedFields wanted) {
+    if (!selectsOneField(wanted)) {
+        return std::nullopt;
+    }
+    const SchemaField* field = type.findField(wanted.front().text);
+    const std::uint32_t number = field != nullptr ? field->number : readFieldNumber(wanted.front());
+    field = type.findField(number);
+    // A sibling selects the variant.
+    if (field != nullptr && !field->variants.empty()) {
+        return std::nullopt;
+    }
+    // The next step of a map is a key.
+    const bool isMap = field != nullptr && field->isMap();
+    return WantedField{number, isMap ? WantedFields() : wanted.subspan(1)};
+}
+
 /// Each function returns false if the type does not fit.
 class NamedDecoder {
 public:
@@ -113,10 +137,11 @@ public:
     std::size_t explainedBytes() const { return m_explained; }
 
     /// Unlike a nested message, a payload must have a known field.
-    bool decodePayload(base::BytesView bytes, const MessageType& type, int depth,
-                       json::Value& out) {
+    bool decodePayload(base::BytesView bytes, const MessageType& type, int depth, json::Value& out,
+                       WantedFields wanted = {}) {
         const std::size_t before = m_explained;
-        if (decodeMessage(bytes, type, depth, out) && (bytes.empty() || m_explained > before)) {
+        if (decodeMessage(bytes, type, depth, out, wanted) &&
+            (bytes.empty() || m_explained > before)) {
             return true;
         }
         m_explained = before;
@@ -124,14 +149,15 @@ public:
     }
 
 private:
-    bool decodeMessage(base::BytesView bytes, const MessageType& type, int depth,
-                       json::Value& out) {
+    bool decodeMessage(base::BytesView bytes, const MessageType& type, int depth, json::Value& out,
+                       WantedFields wanted) {
         WireFields fields;
         if (depth > kMaxNamedDepth || !splitFields(bytes, kMaxFieldNumber, fields)) {
             return false;
         }
         out.type = json::Type::Object;
-        out.children.reserve(std::min(type.fields.size(), fields.size()));
+        const std::optional<WantedField> only = findWantedField(type, wanted);
+        out.children.reserve(only ? 0 : std::min(type.fields.size(), fields.size()));
         VariantSelector variants(fields);
         for (Repetitions rest = fields; !rest.empty();) {
             const WireField& first = rest.front();
@@ -144,16 +170,25 @@ private:
             if (field != nullptr && !acceptsWireType(*field, first.wireType)) {
                 return false;
             }
-            if (field == nullptr ||
-                isReplacedInOneof(type, *field,
-                                  rest.first(std::min(rest.size(), kMaxOneofLookahead)))) {
+            const bool isNamed =
+                field != nullptr &&
+                !isReplacedInOneof(type, *field,
+                                   rest.first(std::min(rest.size(), kMaxOneofLookahead)));
+            if (only && first.number != only->number) {
+                if (isNamed && !checkField(*field, values, depth)) {
+                    return false;
+                }
+                continue;
+            }
+            if (!isNamed) {
                 addGuessedField(out, std::to_string(first.number), values, m_form);
                 continue;
             }
             if (field->kind == FieldKind::Bytes && m_bytesFields != nullptr) {
                 listBytesField(variants.nameRole(type, *field), first.content);
             }
-            if (!addField(out, *variants.select(*field), values, depth)) {
+            if (!addField(out, *variants.select(*field), values, depth,
+                          only ? only->inner : WantedFields())) {
                 return false;
             }
         }
@@ -171,7 +206,28 @@ private:
         return codec != nullptr && codec->wireType == wireType;
     }
 
-    bool addField(json::Value& out, const SchemaField& field, Repetitions values, int depth) {
+    /// Like addField(), for a field that is not wanted.
+    bool checkField(const SchemaField& field, Repetitions values, int depth) {
+        static const FieldPath::Step kNoField;
+        const NumberCodec* codec = findNumberCodec(field.kind);
+        return std::ranges::all_of(values, [&](const WireField& value) {
+            m_explained += value.size - value.content.size();
+            if (field.kind == FieldKind::Message) {
+                json::Value ignored;
+                return decodeMessage(value.content, *field.message, depth + 1, ignored,
+                                     {&kNoField, 1});
+            }
+            for (base::BytesView packed = value.content; codec != nullptr && !packed.empty();) {
+                if (!takeWireNumber(packed, codec->wireType)) {
+                    return false;
+                }
+            }
+            return true;
+        });
+    }
+
+    bool addField(json::Value& out, const SchemaField& field, Repetitions values, int depth,
+                  WantedFields wanted) {
         for (const WireField& value : values) {
             m_explained += value.size - value.content.size();
         }
@@ -183,7 +239,7 @@ private:
                 added.key = std::to_string(field.number);
             }
         } else if (field.kind == FieldKind::Message) {
-            return addMessages(out, field, values, depth);
+            return addMessages(out, field, values, depth, wanted);
         } else if (field.kind == FieldKind::String) {
             addStrings(out, field, values);
         } else if (field.kind == FieldKind::Bytes) {
@@ -306,14 +362,15 @@ private:
                   });
     }
 
-    bool addMessages(json::Value& out, const SchemaField& field, Repetitions values, int depth) {
+    bool addMessages(json::Value& out, const SchemaField& field, Repetitions values, int depth,
+                     WantedFields wanted) {
         const auto convert = [&](const WireField& value, json::Value& message) {
             if (auto time = formatTimeMessage(*field.message, value.content, m_form)) {
                 m_explained += value.content.size();
                 message = *std::move(time);
                 return true;
             }
-            return decodeMessage(value.content, *field.message, depth + 1, message);
+            return decodeMessage(value.content, *field.message, depth + 1, message, wanted);
         };
         if (!addValues(out, field, "", values, convert)) {
             return false;
@@ -379,21 +436,23 @@ constexpr FieldReading kFieldReadings[] = {
 
 }  // namespace
 
-std::optional<json::Value> decodeProtobuf(base::BytesView bytes, PayloadForm form) {
+std::optional<json::Value> decodeProtobuf(base::BytesView bytes, PayloadForm form,
+                                          WantedFields wanted) {
     if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
         return std::nullopt;
     }
-    std::vector<json::Value> messages = guessMessages({&bytes, 1}, form);
+    std::vector<json::Value> messages = guessMessages({&bytes, 1}, form, wanted);
     return messages.empty() ? std::nullopt : std::optional(std::move(messages.front()));
 }
 
 std::optional<NamedMessage> decodeProtobuf(base::BytesView bytes, PayloadForm form,
                                            const MessageType& type,
-                                           std::vector<BytesField>* bytesFields) {
+                                           std::vector<BytesField>* bytesFields,
+                                           WantedFields wanted) {
     NamedDecoder decoder(form, bytesFields);
     NamedMessage message;
     if (bytes.size() > kMaxDecodedBytes ||
-        !decoder.decodePayload(bytes, type, /*depth=*/0, message.value)) {
+        !decoder.decodePayload(bytes, type, /*depth=*/0, message.value, wanted)) {
         return std::nullopt;
     }
     message.explainedBytes = decoder.explainedBytes();

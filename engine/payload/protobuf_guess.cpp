@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <charconv>
 #include <cmath>
 #include <string>
 #include <utility>
@@ -27,11 +28,11 @@ struct GuessedType {
     FieldKind kind = FieldKind::Bytes;
     /// True if each value of a Message is a sequence of length-prefixed messages.
     bool isDelimited = false;
-    /// The fields of a Message, sorted.
+    /// The wanted fields of a Message, sorted.
     std::vector<GuessedType> fields{};
 };
 
-GuessedType guessFieldType(std::span<const WireField> values, int depth);
+GuessedType guessFieldType(std::span<const WireField> values, int depth, WantedFields wanted);
 
 bool splitDelimitedMessages(base::BytesView bytes, WireFields& fields) {
     while (!bytes.empty()) {
@@ -46,7 +47,8 @@ bool splitDelimitedMessages(base::BytesView bytes, WireFields& fields) {
 
 /// Returns nullopt unless the content of every value is a message, or that of every value is a
 /// sequence of messages.
-std::optional<GuessedType> guessMessageType(std::span<const WireField> values, int depth) {
+std::optional<GuessedType> guessMessageType(std::span<const WireField> values, int depth,
+                                            WantedFields wanted) {
     if (depth > kMaxGuessedDepth) {
         return std::nullopt;
     }
@@ -73,13 +75,20 @@ std::optional<GuessedType> guessMessageType(std::span<const WireField> values, i
             return std::nullopt;
         }
     }
+    WantedFields inner;
+    if (selectsOneField(wanted)) {
+        std::erase_if(fields, [number = readFieldNumber(wanted.front())](const WireField& field) {
+            return field.number != number;
+        });
+        inner = wanted.subspan(1);
+    }
     if (!std::ranges::is_sorted(fields, {}, identifyField)) {
         std::ranges::sort(fields, {}, identifyField);
     }
     for (auto start = fields.begin(); start != fields.end();) {
         const auto end =
             std::ranges::upper_bound(start, fields.end(), identifyField(*start), {}, identifyField);
-        type.fields.push_back(guessFieldType({start, end}, depth));
+        type.fields.push_back(guessFieldType({start, end}, depth, inner));
         start = end;
     }
     return type;
@@ -105,7 +114,7 @@ bool resemblesUnsigned(const WireField& value) {
     return static_cast<std::int64_t>(value.bits) < -(std::int64_t{1} << 48);
 }
 
-GuessedType guessContentType(std::span<const WireField> values, int depth) {
+GuessedType guessContentType(std::span<const WireField> values, int depth, WantedFields wanted) {
     const bool areText = std::ranges::all_of(
         values, [](const WireField& value) { return base::isPrintableUtf8(value.content); });
     // The tag of a string in field 1 is a line break, with which text rarely starts.
@@ -113,14 +122,14 @@ GuessedType guessContentType(std::span<const WireField> values, int depth) {
         return base::asText(value.content).starts_with('\n');
     });
     if (!areText || hasLineBreak) {
-        if (std::optional<GuessedType> message = guessMessageType(values, depth + 1)) {
+        if (std::optional<GuessedType> message = guessMessageType(values, depth + 1, wanted)) {
             return *std::move(message);
         }
     }
     return {.kind = areText ? FieldKind::String : FieldKind::Bytes};
 }
 
-GuessedType guessFieldType(std::span<const WireField> values, int depth) {
+GuessedType guessFieldType(std::span<const WireField> values, int depth, WantedFields wanted) {
     GuessedType type;
     switch (values.front().wireType) {
         case WireType::Varint:
@@ -134,7 +143,7 @@ GuessedType guessFieldType(std::span<const WireField> values, int depth) {
             type.kind = areFloats(values) ? FieldKind::Float : FieldKind::Fixed32;
             break;
         case WireType::LengthDelimited:
-            type = guessContentType(values, depth);
+            type = guessContentType(values, depth, wanted);
             break;
     }
     type.field = identifyField(values.front());
@@ -155,9 +164,10 @@ json::Value convertGuessedMessage(base::BytesView bytes, const GuessedType& type
         const auto end = std::find_if(start, fields.end(), [field](const WireField& next) {
             return identifyField(next) != field;
         });
-        addGuessedValues(message, std::to_string(field.first), {start, end},
-                         *std::ranges::lower_bound(type.fields, field, {}, &GuessedType::field),
-                         form);
+        const auto known = std::ranges::lower_bound(type.fields, field, {}, &GuessedType::field);
+        if (known != type.fields.end() && known->field == field) {
+            addGuessedValues(message, std::to_string(field.first), {start, end}, *known, form);
+        }
         start = end;
     }
     return message;
@@ -217,14 +227,20 @@ void addGuessedValues(json::Value& message, std::string key, std::span<const Wir
 
 }  // namespace
 
-std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads,
-                                       PayloadForm form) {
+std::uint32_t readFieldNumber(const FieldPath::Step& step) {
+    std::uint32_t number = 0;
+    const char* end = step.text.data() + step.text.size();
+    return std::from_chars(step.text.data(), end, number).ptr == end ? number : 0;
+}
+
+std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads, PayloadForm form,
+                                       WantedFields wanted) {
     WireFields values;
     for (const base::BytesView payload : payloads) {
         values.push_back({.content = payload});
     }
     std::vector<json::Value> messages;
-    if (const std::optional<GuessedType> type = guessMessageType(values, /*depth=*/0)) {
+    if (const std::optional<GuessedType> type = guessMessageType(values, /*depth=*/0, wanted)) {
         for (const WireField& value : values) {
             messages.push_back(convertGuessedValue(value, *type, form));
         }
@@ -235,7 +251,7 @@ std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads
 void addGuessedField(json::Value& message, std::string_view name,
                      std::span<const WireField> repetitions, PayloadForm form) {
     addGuessedValues(message, std::string(name), repetitions,
-                     guessFieldType(repetitions, /*depth=*/0), form);
+                     guessFieldType(repetitions, /*depth=*/0, {}), form);
 }
 
 }  // namespace swimscope::payload

@@ -1,11 +1,13 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "engine/common/json/json.h"
+#include "engine/payload/field_path.h"
 #include "engine/payload/notation.h"
 #include "engine/payload/protobuf_wire.h"
 
@@ -14,9 +16,21 @@
 /// encodes to the same bytes, so a wrong guess changes no data. Callable from any thread.
 namespace swimscope::payload {
 
+/// The rest of a FieldPath. A decoder may omit the fields that do not lie on it, unless it is
+/// empty.
+using WantedFields = std::span<const FieldPath::Step>;
+
+/// Returns true if the first step names one field. A selector can depend on any of them.
+inline bool selectsOneField(WantedFields wanted) {
+    return !wanted.empty() && wanted.front().selector.empty();
+}
+/// Returns 0 unless `step` is a number.
+std::uint32_t readFieldNumber(const FieldPath::Step& step);
+
 /// Returns one value for each of `payloads`, whose fields all get the same types. Returns nothing
 /// if one is malformed or has an implausible field number.
-std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads, PayloadForm form);
+std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads, PayloadForm form,
+                                       WantedFields wanted = {});
 
 /// Adds the repetitions of one field with one wire type to `message`, under the key `name`.
 void addGuessedField(json::Value& message, std::string_view name,

@@ -8,6 +8,7 @@
 
 #include "engine/payload/encoded_value.h"
 #include "engine/payload/notation.h"
+#include "engine/payload/protobuf_guess.h"
 #include "engine/payload/schema.h"
 
 /// Converts between protobuf and JSON, with or without a schema. Callable from any thread.
@@ -36,7 +37,8 @@ namespace swimscope::payload {
 /// or longer than kMaxDecodedBytes, or if it has a group, a padded varint or an implausible field
 /// number.
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes,
-                                          PayloadForm form = PayloadForm::Outer);
+                                          PayloadForm form = PayloadForm::Outer,
+                                          WantedFields wanted = {});
 
 /// The content of a bytes field.
 struct BytesField {
@@ -55,7 +57,8 @@ struct NamedMessage {
 /// content of each bytes field, unless it is null.
 std::optional<NamedMessage> decodeProtobuf(base::BytesView bytes, PayloadForm form,
                                            const MessageType& type,
-                                           std::vector<BytesField>* bytesFields = nullptr);
+                                           std::vector<BytesField>* bytesFields = nullptr,
+                                           WantedFields wanted = {});
 
 /// Field names need `type`.
 EncodedValue encodeProtobuf(const json::Value& value, const MessageType* type = nullptr);

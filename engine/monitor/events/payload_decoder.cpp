@@ -8,6 +8,7 @@
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/product/recipient.h"
 #include "engine/payload/compressed_payload.h"
+#include "engine/payload/field_values.h"
 #include "engine/payload/gossip_keys.h"
 #include "engine/payload/limits.h"
 #include "engine/payload/payload_tree.h"
@@ -88,6 +89,15 @@ payload::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view pr
     return decodeMessageWith(bytes, productId, form, [&](base::BytesView content) {
         return payload::decodePayload(content, form, schema);
     });
+}
+
+payload::DecodedPayload decodeMessageAlong(base::BytesView bytes, std::string_view productId,
+                                           const payload::FieldPath& path,
+                                           const payload::PayloadSchema& schema) {
+    return decodeMessageWith(bytes, productId, payload::PayloadForm::Typed,
+                             [&](base::BytesView content) {
+                                 return payload::decodePayloadAlong(content, path, schema);
+                             });
 }
 
 payload::DecodedPayload decodeMessageTree(base::BytesView bytes, std::string_view productId,

@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "engine/monitor/events/message_record.h"
+#include "engine/payload/field_path.h"
 #include "engine/payload/payload.h"
 
 /// Decodes the payload of a user message for reading. All functions are callable from any thread.
@@ -14,6 +15,10 @@ namespace swimscope::events {
 payload::DecodedPayload decodeMessage(base::BytesView bytes, std::string_view productId,
                                       const payload::PayloadSchema& schema = {},
                                       payload::PayloadForm form = payload::PayloadForm::Outer);
+/// Like decodeMessage(), for the result of payload::decodePayloadAlong().
+payload::DecodedPayload decodeMessageAlong(base::BytesView bytes, std::string_view productId,
+                                           const payload::FieldPath& path,
+                                           const payload::PayloadSchema& schema);
 /// Like decodeMessage(), for the tree of payload::decodePayloadTree().
 payload::DecodedPayload decodeMessageTree(base::BytesView bytes, std::string_view productId,
                                           const payload::PayloadSchema& schema);

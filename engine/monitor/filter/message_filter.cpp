@@ -119,9 +119,9 @@ std::optional<payload::FieldValues> MessageMatcher::readField(const payload::Fie
     if (!isDecodable()) {
         return std::nullopt;
     }
-    if (!m_decoded) {
-        m_decoded = events::decodeMessage(*m_message.payload, m_message.header->productId,
-                                          {m_schema}, payload::PayloadForm::Typed);
+    if (!m_decoded || m_decoded->format == payload::DecodedPayload::Format::Protobuf) {
+        m_decoded = events::decodeMessageAlong(*m_message.payload, m_message.header->productId,
+                                               path, {m_schema});
     }
     if (m_decoded->isOpaque) {
         return std::nullopt;

@@ -34,7 +34,7 @@ std::vector<std::string> nameMessageSender(const events::MessageRecord& message)
 /// Returns the addressees, or else the nodes to which a copy was sent.
 std::vector<std::string> nameMessageRecipients(const events::MessageRecord& message);
 
-/// Tests one message. It decodes the payload at most once for all fields.
+/// Tests one message. It decodes protobuf along each path, and any other payload once.
 class MessageMatcher {
 public:
     using Translator = std::function<std::string(const base::Phrase&)>;

@@ -1,5 +1,6 @@
 #include "engine/payload/field_values.h"
 
+#include <random>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -42,6 +43,36 @@ TEST(FieldValues, ALocatedPathReadsTheSameValue) {
     EXPECT_EQ(field.keyedPath.toString(), "3[1.1=attic].2");
     EXPECT_EQ(readFieldText(text, field.keyedPath.toString()), "2.5");
     EXPECT_FALSE(locateField(text, 0));
+}
+
+TEST(FieldValues, DecodingAlongAPathChangesNoResult) {
+    const SchemaRef schema = test::loadSensorSchema({"State"});
+    const base::Bytes valid = test::encodeNotation(
+        R"(protobuf({"readings": [{"room": "hall", "temp": -3, "unit": "CELSIUS", "samples": [4, 300],)"
+        R"( "counters": {"a": 1, "b": 0}, "at": "2027-01-02T03:04:05Z", "ttl": "2s", "host": "h"},)"
+        R"( {"room": "attic", "id": 7, "port": 80, "20": {"1": "x"}}]}))",
+        schema);
+    std::mt19937 random(1);
+    std::size_t values = 0;
+    for (int round = 0; round < 1500; ++round) {
+        base::Bytes bytes = valid;
+        for (int changes = round % 3; changes > 0; --changes) {
+            bytes[random() % bytes.size()] ^= static_cast<std::uint8_t>(1 << random() % 8);
+        }
+        for (const char* text :
+             {"readings", "readings.temp", "readings.2", "readings.samples", "readings.counters.b",
+              "readings.at", "readings.ttl.seconds", "readings.host", "readings.20.1", "1.2",
+              "1.7.1", R"(readings[room="attic"].id)", R"(1[1="hall"].2)", "other"}) {
+            const FieldPath path = FieldPath::parse(text).value();
+            const PayloadSchema used{round % 2 == 0 ? schema : nullptr};
+            const DecodedPayload whole = decodePayload(bytes, PayloadForm::Typed, used);
+            const DecodedPayload part = decodePayloadAlong(bytes, path, used);
+            ASSERT_EQ(part.describeFormat(), whole.describeFormat()) << base::toHex(bytes);
+            ASSERT_EQ(readField(part, path), readField(whole, path)) << text << base::toHex(bytes);
+            values += readField(part, path).size();
+        }
+    }
+    EXPECT_GT(values, 5000u);
 }
 
 TEST(ExactNumber, OrdersWithoutRounding) {
