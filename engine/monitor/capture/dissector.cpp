@@ -100,6 +100,9 @@ base::Phrase validateBody(wire::MessageType type, base::BytesView body) {
 class PartCollector final : public wire::PacketSink {
 public:
     explicit PartCollector(base::BytesView packet) {
+        constexpr std::size_t kUsualParts = 5;
+        m_parts.reserve(kUsualParts);
+        m_open.reserve(kUsualParts);
         m_open.push_back(addPart(Kind::Packet, packet));
     }
 
@@ -111,8 +114,8 @@ public:
     }
     void leaveLayer() override { m_open.pop_back(); }
     void onMessage(wire::MessageType type, base::BytesView body) override {
-        base::Bytes message{static_cast<std::uint8_t>(type)};
-        message.insert(message.end(), body.begin(), body.end());
+        base::Bytes message(1 + body.size(), static_cast<std::uint8_t>(type));
+        std::ranges::copy(body, message.begin() + 1);
         if (base::Phrase error = validateBody(type, body); !error.empty()) {
             addFailure(Kind::Message, message, std::move(error));
             return;
@@ -170,7 +173,9 @@ private:
 
 std::vector<Part> decodeDatagram(base::BytesView bytes, const wire::Security& security) {
     PartCollector collector(bytes);
-    wire::PacketDecoder().decode(bytes, security, collector);
+    // Keeps its buffers.
+    thread_local wire::PacketDecoder decoder;
+    decoder.decode(bytes, security, collector);
     return collector.takeParts();
 }
 

@@ -153,6 +153,14 @@ StateTable describeReplicas(const StateCopies& copies) {
     return table;
 }
 
+/// Go's protobuf writes the key first, because it is field 1 of a part.
+bool startsWithPartKey(base::BytesView bytes) {
+    constexpr std::uint64_t kKeyTag = 0x0a;
+    const std::optional<std::uint64_t> length =
+        base::takeVarint(bytes) == kKeyTag ? base::takeVarint(bytes) : std::nullopt;
+    return length && parsePartKey(base::asText(bytes).substr(0, *length));
+}
+
 /// Prometheus Alertmanager (protocol.md 9), and Grafana, which runs one per organization.
 class AlertmanagerProduct final : public Product {
 public:
@@ -163,6 +171,10 @@ public:
     }
 
     std::optional<MessageDescription> describeMessage(base::BytesView bytes) const override {
+        // A capture offers each message of an unknown program to every product.
+        if (!startsWithPartKey(bytes)) {
+            return std::nullopt;
+        }
         const auto part = decodePart(bytes);
         if (!part) {
             return std::nullopt;

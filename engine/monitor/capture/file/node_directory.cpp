@@ -1,6 +1,7 @@
 #include "engine/monitor/capture/file/node_directory.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/monitor/capture/file/limits.h"
 
@@ -100,11 +101,12 @@ std::vector<OverheardNode*> NodeDirectory::addName(std::string_view name,
 }
 
 void NodeDirectory::setSource(OverheardNode* node, const base::Endpoint& source) {
-    const OverheardNode* const previous = find(source);
+    OverheardNode* const previous = find(source);
     if (node == nullptr || node == previous || m_byAddress.size() >= kMaxCaptureAddresses) {
         return;
     }
     m_byAddress[source] = node;
+    m_addresses.insert(source);
     if (previous == nullptr || previous->state != wire::NodeState::Unknown) {
         return;
     }
@@ -139,19 +141,19 @@ std::optional<base::Endpoint> NodeDirectory::findDialer(const base::IpAddress& h
     }
     std::optional<base::Endpoint> dialer;
     std::size_t examined = 0;
-    for (auto entry = m_byAddress.lower_bound({host, 0});
-         entry != m_byAddress.end() && entry->first.ip == host; ++entry) {
+    for (auto address = m_addresses.lower_bound({host, 0});
+         address != m_addresses.end() && address->ip == host; ++address) {
         ++examined;
         if (examined > kMaxCandidateNodes) {
             return std::nullopt;
         }
-        if (!isSameCluster(entry->second, peer)) {
+        if (!isSameCluster(find(*address), peer)) {
             continue;
         }
         if (dialer) {
             return std::nullopt;
         }
-        dialer = entry->first;
+        dialer = *address;
     }
     return dialer;
 }
@@ -160,18 +162,16 @@ std::string NodeDirectory::displayName(const OverheardNode& node) const {
     if (node.name.empty()) {
         return node.address.toString();
     }
-    const auto first = m_byName.lower_bound(node.name);
-    if (first != m_byName.end() && first->second == &node) {
-        return node.name;
-    }
-    return formatNameWithAddress(node);
+    return node.isFirstWithName ? node.name : formatNameWithAddress(node);
 }
 
 OverheardNode* NodeDirectory::create(std::string_view name, const base::Endpoint& address) {
     if (m_nodes.size() >= kMaxCaptureNodes) {
         return nullptr;
     }
-    m_nodes.push_back({.name = std::string(name), .address = address});
+    m_nodes.push_back({.name = std::string(name),
+                       .address = address,
+                       .isFirstWithName = !m_byName.contains(name)});
     OverheardNode* const node = &m_nodes.back();
     m_byIdentity[{node->name, address}] = m_byName.emplace(name, node);
     m_byDisplayName.emplace(displayName(*node), node);
@@ -179,18 +179,19 @@ OverheardNode* NodeDirectory::create(std::string_view name, const base::Endpoint
     return node;
 }
 
-void NodeDirectory::unlist(const OverheardNode* node) {
+void NodeDirectory::unlist(OverheardNode* node) {
     if (!eraseNode(m_byDisplayName, displayName(*node), node)) {
         return;
     }
     const auto next = m_byName.erase(m_byIdentity.at({node->name, node->address}));
     m_byIdentity.erase({node->name, node->address});
     ++m_version;
-    if (next == m_byName.end()) {
+    const bool wasFirst = std::exchange(node->isFirstWithName, false);
+    if (!wasFirst || next == m_byName.end() || next->first != node->name) {
         return;
     }
-    // The next node can now be the first one with its name.
     OverheardNode* const successor = next->second;
+    successor->isFirstWithName = true;
     if (eraseNode(m_byDisplayName, formatNameWithAddress(*successor), successor)) {
         m_byDisplayName.emplace(displayName(*successor), successor);
     }

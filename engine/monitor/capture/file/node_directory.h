@@ -8,10 +8,12 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "engine/common/base/address.h"
+#include "engine/common/base/endpoint_hash.h"
 #include "engine/common/base/time.h"
 #include "engine/node/wire/node_state.h"
 
@@ -37,6 +39,8 @@ struct OverheardNode {
     bool isDisputed = false;
     /// The latest suspect and dead messages: incarnation, state and author.
     std::set<std::tuple<std::uint32_t, wire::NodeState, std::string>> reports{};
+    /// True unless an earlier node has the name. NodeDirectory sets it.
+    bool isFirstWithName = false;
     /// Another node of the same cluster, or null for the root of this union-find tree.
     mutable const OverheardNode* clusterParent = nullptr;
 };
@@ -80,7 +84,7 @@ public:
 
 private:
     OverheardNode* create(std::string_view name, const base::Endpoint& address);
-    void unlist(const OverheardNode* node);
+    void unlist(OverheardNode* node);
 
     std::deque<OverheardNode> m_nodes;
     /// The nodes without a name have the empty key.
@@ -88,7 +92,9 @@ private:
     NodesByName m_byDisplayName;
     /// The entries of m_byName by name and advertised address.
     std::map<std::pair<std::string_view, base::Endpoint>, NodesByName::iterator> m_byIdentity;
-    std::map<base::Endpoint, OverheardNode*> m_byAddress;
+    std::unordered_map<base::Endpoint, OverheardNode*, base::EndpointHash> m_byAddress;
+    /// The keys of m_byAddress, in which the ports of a host are adjacent.
+    std::set<base::Endpoint> m_addresses;
     std::uint64_t m_version = 0;
 };
 

@@ -429,6 +429,7 @@ std::vector<std::string_view> OverheardMembers::listLiveNodes(const base::Endpoi
                                                               base::WallTime time) const {
     const OverheardNode* const member = m_nodes.find(peer);
     std::vector<std::string_view> names;
+    names.reserve(m_nodes.list().size());
     for (const auto& [name, node] : m_nodes.list()) {
         const bool wasDown = isDown(*node) && !node->isDisputed && node->since <= time;
         const bool wasAbsent = wasDown || node->joinedAt > time;
