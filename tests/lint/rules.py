@@ -129,7 +129,7 @@ THREAD_HEADERS = {"thread", "mutex", "shared_mutex", "condition_variable", "futu
                   "latch", "barrier", "stop_token"}
 THREAD_EXCEPTIONS = re.compile(
     r"engine/\w+/(base/redactor|base/rewording|events/feed_queue|capture/packet_queue"
-    r"|capture/pcap/frame_log|net/loop|net/shared_clock)\.(h|cpp)$")
+    r"|capture/pcap/frame_log|recording/store/history_folder|net/loop|net/shared_clock)\.(h|cpp)$")
 # Matches any use of a clock that can lead to now(). Naming its time_point type is allowed.
 CLOCK_READ = re.compile(
     r"\b(?:steady|system|high_resolution)_clock\b"

@@ -53,37 +53,28 @@ std::set<std::string> selectIdentifyingSeeds(const std::vector<std::string>& see
     return selected;
 }
 
-/// Has no open reader, because a folder can have more files than the process has descriptors.
-struct HistoryCandidate {
-    std::string path;
-    StoredConnection connection;
+struct HistoryCandidate : StoredHistory {
     bool isKnown = false;
 };
 
 /// Returns the readable candidates, most recent first.
 std::vector<HistoryCandidate> listCandidates(const RecordingSettings& settings) {
-    std::vector<std::string> paths;
-    if (!settings.file.empty()) {
-        paths.push_back(settings.file);
-    } else if (!settings.folder.empty()) {
-        for (StoredHistory& history : listHistories(settings.folder, makeFilePrefix(settings))) {
-            paths.push_back(std::move(history.path));
-        }
+    std::vector<StoredHistory> histories;
+    if (settings.file.empty() && !settings.folder.empty()) {
+        histories = listHistories(settings.folder, makeFilePrefix(settings));
+    } else if (std::optional<StoredHistory> named = describeHistory(settings.file)) {
+        histories.push_back(*std::move(named));
     }
     const std::set<std::string> seeds = selectIdentifyingSeeds(settings.seeds);
     std::vector<HistoryCandidate> candidates;
-    for (std::string& path : paths) {
-        const auto reader = StoreReader::open(path);
-        const auto last = reader ? (*reader)->readConnection() : reader.error();
-        if (!last) {
+    for (StoredHistory& history : histories) {
+        const StoredConnection& last = history.connection;
+        if (!settings.profileId.empty() && !last.profileId.empty() &&
+            settings.profileId != last.profileId) {
             continue;
         }
-        if (!settings.profileId.empty() && !last->profileId.empty() &&
-            settings.profileId != last->profileId) {
-            continue;
-        }
-        const bool isKnown = !seeds.empty() && seeds == selectIdentifyingSeeds(last->seeds);
-        candidates.push_back({std::move(path), *last, isKnown});
+        const bool isKnown = !seeds.empty() && seeds == selectIdentifyingSeeds(last.seeds);
+        candidates.push_back({std::move(history), isKnown});
     }
     return candidates;
 }
@@ -109,18 +100,15 @@ std::set<std::string> normalizeSeeds(const std::vector<std::string>& seeds,
     return normalized;
 }
 
-std::optional<SavedCluster> describeSavedCluster(const HistoryCandidate& candidate,
-                                                 const std::vector<diagnosis::SavedMember>& nodes) {
+std::optional<SavedCluster> describeSavedCluster(const HistoryCandidate& candidate) {
     constexpr std::size_t kMaxNodeSeeds = 5;
-    const auto reader = StoreReader::open(candidate.path);
-    const auto info = reader ? (*reader)->readInfo() : reader.error();
-    if (!info || !info->extent) {
+    if (!candidate.info.extent) {
         return std::nullopt;
     }
-    SavedCluster cluster{{}, info->extent->until, candidate.connection.seeds};
+    SavedCluster cluster{{}, candidate.info.extent->until, candidate.connection.seeds};
     std::erase_if(cluster.seeds, isLoopbackSeed);
     const bool needsNodeSeeds = cluster.seeds.empty();
-    for (const diagnosis::SavedMember& node : nodes) {
+    for (const diagnosis::SavedMember& node : readSavedNodesFrom(candidate.path)) {
         if (node.verdict != diagnosis::Verdict::Left) {
             cluster.nodeNames.push_back(node.name);
         }
@@ -179,19 +167,18 @@ std::optional<SavedCluster> findClusterOfSeeds(const RecordingSettings& settings
     std::optional<SavedCluster> cluster;
     std::size_t count = 0;
     for (const HistoryCandidate& candidate : listCandidates(settings)) {
-        const std::vector<diagnosis::SavedMember> nodes = readSavedNodesFrom(candidate.path);
         std::set<std::string> listed = normalizeSeeds(candidate.connection.seeds, defaultPort);
-        for (const diagnosis::SavedMember& node : nodes) {
-            listed.insert(node.address.toString());
+        for (const base::Endpoint& address : candidate.nodeAddresses) {
+            listed.insert(address.toString());
         }
-        if (nodes.empty() || std::ranges::none_of(listed, isEntered)) {
+        if (candidate.nodeAddresses.empty() || std::ranges::none_of(listed, isEntered)) {
             continue;
         }
         ++count;
         if (candidate.isKnown || count > 1) {
             return std::nullopt;
         }
-        cluster = describeSavedCluster(candidate, nodes);
+        cluster = describeSavedCluster(candidate);
     }
     return cluster;
 }
@@ -199,7 +186,18 @@ std::optional<SavedCluster> findClusterOfSeeds(const RecordingSettings& settings
 FoundHistory findHistory(const RecordingSettings& settings, const IdentifyingNodes& list) {
     FoundHistory best;
     std::size_t bestCount = 0;
+    std::set<base::Endpoint> addresses;
+    for (const poller::ViewRow& row : list) {
+        addresses.insert(row.identity->address());
+    }
+    const auto isListed = [&](const base::Endpoint& address) {
+        return addresses.contains(address);
+    };
     for (const HistoryCandidate& candidate : listCandidates(settings)) {
+        // Without a common address, an unknown history has no shared node.
+        if (!candidate.isKnown && std::ranges::none_of(candidate.nodeAddresses, isListed)) {
+            continue;
+        }
         ClusterNodes nodes(readSavedNodesFrom(candidate.path));
         const std::size_t count = nodes.checkIdentity(list, !candidate.isKnown);
         if (count > bestCount) {

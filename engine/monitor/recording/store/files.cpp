@@ -72,6 +72,18 @@ bool isCheckpointed(const std::string& path) {
     return isEmpty("-wal") && isEmpty("-journal");
 }
 
+FileStamp stampDatabase(const std::string& path) {
+    std::error_code error;
+    FileStamp stamp{std::filesystem::last_write_time(path, error),
+                    std::filesystem::file_size(path, error)};
+    const std::string log = makeSiblingPath(path, "-wal");
+    if (const std::uintmax_t size = std::filesystem::file_size(log, error); !error && size > 0) {
+        stamp.logSize = size;
+        stamp.modified = std::max(stamp.modified, std::filesystem::last_write_time(log, error));
+    }
+    return stamp;
+}
+
 std::string makeSetAsidePath(const std::string& path) {
     const std::string name = std::filesystem::path(path).filename().string();
     std::filesystem::path unused = path;

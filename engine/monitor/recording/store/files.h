@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <filesystem>
 #include <string>
 #include <system_error>
 
@@ -25,6 +27,19 @@ base::Error makeSharedHistoryError();
 base::Status lockDatabase(platform::FileLock& lock, const std::string& path);
 /// Returns true if the database file is complete without a write-ahead log or a journal.
 bool isCheckpointed(const std::string& path);
+
+/// Changes with each write to a database or its write-ahead log.
+struct FileStamp {
+    /// The latest time of both files.
+    std::filesystem::file_time_type modified{};
+    std::uintmax_t size = 0;
+    std::uintmax_t logSize = 0;
+
+    bool operator==(const FileStamp&) const = default;
+};
+/// Opens no file. An empty log counts as none, because a reader creates one.
+FileStamp stampDatabase(const std::string& path);
+
 /// Deletes the files that SQLite keeps next to a database. Ignores errors.
 void deleteJournals(const std::string& path);
 

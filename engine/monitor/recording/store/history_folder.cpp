@@ -1,9 +1,13 @@
 #include "engine/monitor/recording/store/history_folder.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
+#include <mutex>
 #include <set>
+#include <utility>
 
 #include "engine/monitor/recording/store/files.h"
 #include "engine/monitor/recording/store/store_reader.h"
@@ -30,6 +34,45 @@ std::set<std::string> listDatabases(const std::string& folder, const std::string
 base::WallTime lastRecordedTime(const StoredHistory& history) {
     return history.info.extent.value_or(TimeRange{}).until;
 }
+
+/// The descriptions of the databases that have not changed. A session lists its folder six times
+/// while it connects, and opening the databases takes nearly all of that time.
+class HistoryCache {
+public:
+    std::vector<StoredHistory> describe(const std::set<std::string>& paths) {
+        // A second caller waits for the descriptions instead of reading them too.
+        const std::scoped_lock lock(m_mutex);
+        std::map<std::string, FileStamp> stamps;
+        auto latest = std::filesystem::file_time_type::min();
+        for (const std::string& path : paths) {
+            latest = std::max(latest, (stamps[path] = stampDatabase(path)).modified);
+        }
+        std::vector<StoredHistory> histories;
+        for (const auto& [path, stamp] : stamps) {
+            if (const auto kept = m_entries.find(path);
+                kept != m_entries.end() && kept->second.first == stamp) {
+                histories.push_back(kept->second.second);
+                continue;
+            }
+            m_entries.erase(path);
+            if (std::optional<StoredHistory> history = describeHistory(path)) {
+                // Another write within the resolution of the file times could keep the stamp.
+                if (stamp.modified + kFileTimeResolution < latest) {
+                    m_entries[path] = {stamp, *history};
+                }
+                histories.push_back(*std::move(history));
+            }
+        }
+        return histories;
+    }
+
+private:
+    /// That of FAT, which has the coarsest times.
+    static constexpr std::chrono::seconds kFileTimeResolution{2};
+
+    std::mutex m_mutex;
+    std::map<std::string, std::pair<FileStamp, StoredHistory>> m_entries;
+};
 
 }  // namespace
 }  // namespace storage
@@ -74,15 +117,26 @@ base::Result<std::string> setHistoryAside(const std::string& path) {
     return target;
 }
 
-std::vector<StoredHistory> listHistories(const std::string& folder, const std::string& prefix) {
-    std::vector<StoredHistory> histories;
-    for (const std::string& path : storage::listDatabases(folder, prefix)) {
-        if (const auto reader = StoreReader::open(path)) {
-            if (auto info = (*reader)->readInfo()) {
-                histories.push_back({path, *std::move(info)});
-            }
+std::optional<StoredHistory> describeHistory(const std::string& path) {
+    const auto reader = StoreReader::open(path);
+    auto info = reader ? (*reader)->readInfo() : reader.error();
+    if (!info) {
+        return std::nullopt;
+    }
+    StoredHistory history{path, *std::move(info)};
+    if (auto connection = (*reader)->readConnection()) {
+        history.connection = *std::move(connection);
+        using Nodes = std::vector<diagnosis::SavedMember>;
+        for (const diagnosis::SavedMember& node : (*reader)->readSavedNodes().value_or(Nodes())) {
+            history.nodeAddresses.push_back(node.address);
         }
     }
+    return history;
+}
+
+std::vector<StoredHistory> listHistories(const std::string& folder, const std::string& prefix) {
+    static storage::HistoryCache cache;
+    std::vector<StoredHistory> histories = cache.describe(storage::listDatabases(folder, prefix));
     std::ranges::stable_sort(histories, std::greater(), storage::lastRecordedTime);
     return histories;
 }

@@ -1,5 +1,7 @@
 #include "engine/monitor/recording/history_lookup.h"
 
+#include <filesystem>
+
 #include "tests/engine/monitor/recording/store/store_fixture.h"
 
 namespace swimscope::recording::store_test {
@@ -167,6 +169,20 @@ TEST_F(HistoryLookup, KnownHistoryIsTheMostRecentOne) {
     const std::string recent = record(settings, "cd", 3h);
     record(settings, "ef", 2h);
     EXPECT_EQ(findKnownHistory(settings), recent);
+}
+
+TEST_F(HistoryLookup, NoticesEachChangeOfAHistoryThatWasListed) {
+    const RecordingSettings settings = inFolder({.seeds = {"old"}});
+    const std::string first = record(settings, "ab");
+    std::filesystem::last_write_time(first, std::filesystem::last_write_time(first) - 1h);
+    record(inFolder({.seeds = {"other"}}), "cd");
+    EXPECT_EQ(findKnownHistory(settings), first);
+
+    record({.file = first, .seeds = {"new"}}, "ab", 1h);
+    EXPECT_EQ(findKnownHistory(settings), "");
+    EXPECT_EQ(findKnownHistory(inFolder({.seeds = {"new"}})), first);
+    std::filesystem::remove(first);
+    EXPECT_EQ(findKnownHistory(inFolder({.seeds = {"new"}})), "");
 }
 
 TEST_F(HistoryLookup, ProfileContinuesAnUnnamedHistoryButNotThatOfAnotherProfile) {
