@@ -38,6 +38,7 @@ namespace {
 
 constexpr QLatin1String kRecordingSuffix(".swimscope");
 constexpr int kMaxHistoryNameWidth = 280;
+constexpr int kMaxRecentHistories = 15;
 constexpr int kLoadDialogWidth = 360;
 
 QStringList recordingFileFilters() {
@@ -166,9 +167,15 @@ void RecordingController::showLoadProgress(int percent) {
 
 void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histories) {
     menu.clear();
+    qDeleteAll(menu.findChildren<QMenu*>());
+    QMenu* page = &menu;
     for (const recording::StoredHistory& history : histories) {
         if (!history.info.extent) {
             continue;
+        }
+        // An open menu lays out all of its entries again for each new one.
+        if (menu.actions().size() == kMaxRecentHistories) {
+            page = menu.addMenu(tr("Older"));
         }
         const QString name =
             elideMiddle(TextFormat::escapeForDisplay(history.info.clusterName).simplified(),
@@ -179,8 +186,8 @@ void RecordingController::fillHistoriesMenu(QMenu& menu, const Histories& histor
                 .arg(name.isEmpty() ? tr("Cluster") : name,
                      TextFormat::dayAndTime(history.info.extent->until),
                      TextFormat::byteSize(static_cast<qint64>(history.info.sizeBytes)));
-        menu.addAction(text, this,
-                       [this, path = QFile::decodeName(history.path.c_str())] { openFile(path); });
+        page->addAction(text, this,
+                        [this, path = QFile::decodeName(history.path.c_str())] { openFile(path); });
     }
     if (menu.isEmpty()) {
         setDisabledReason(*menu.addAction(tr("No saved history")),

@@ -379,6 +379,20 @@ private Q_SLOTS:
         QVERIFY(!history().isAvailable());
     }
 
+    void listsManyHistoriesInAShortMenu() {
+        observeCluster();
+        const std::string location = bridge().recorder().state().location;
+        endSession();
+        const auto store = swimscope::recording::StoreReader::open(location);
+        for (int i = 0; i < 19; ++i) {
+            const QString copy = m_folder->filePath(QString::number(i) + ".swimscope");
+            QVERIFY((*store)->exportRange(*history().info().extent, copy.toStdString(), {}));
+        }
+        const QList<QAction*> entries = listSavedHistories();
+        QCOMPARE(entries.size(), 16);
+        QCOMPARE(entries.last()->menu()->actions().size(), 5);
+    }
+
     void reconnectKeepsSelectedNode() {
         observeCluster();
         QCOMPARE(m_fixture->aliveCount(), kObservedNodes);
