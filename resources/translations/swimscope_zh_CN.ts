@@ -15024,6 +15024,10 @@ Samples: %4 (latest %5 ago)</source>
             <source>Cannot save the history settings</source>
             <translation>无法保存历史记录设置</translation>
         </message>
+        <message>
+            <source>Older</source>
+            <translation>更早</translation>
+        </message>
     </context>
     <context>
         <name>SerfFields</name>
@@ -16590,6 +16594,10 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>No gossip packets were decoded.</source>
             <translation>未解码出 gossip 数据包。</translation>
+        </message>
+        <message>
+            <source>Searching…</source>
+            <translation>正在搜索…</translation>
         </message>
     </context>
     <context>

@@ -9,7 +9,6 @@
 #include "engine/common/base/redactor.h"
 #include "engine/common/json/json.h"
 #include "gui/models/common/text_format.h"
-#include "gui/models/common/wall_clock.h"
 #include "gui/models/storage/files.h"
 
 namespace swimscope::gui {
@@ -152,7 +151,7 @@ QVariant makeTimeCell(std::optional<base::WallTime> time) {
     if (!time || *time == base::WallTime()) {
         return {};
     }
-    return toDateTime(*time).toUTC();
+    return QDateTime::fromMSecsSinceEpoch(base::toUnixMilliseconds(*time), Qt::UTC);
 }
 
 QVariant makeMillisecondsCell(std::optional<base::Duration> duration) {

@@ -1,6 +1,8 @@
 #include "gui/models/logs/console_model.h"
 
+#include <QDeadlineTimer>
 #include <algorithm>
+#include <chrono>
 #include <ranges>
 #include <utility>
 
@@ -18,8 +20,9 @@ namespace {
 constexpr double kMinClockStepSeconds = 1;
 /// A slice of a search ends after this many bytes of payloads, to which each line adds its own
 /// share. Unlike a time, this limit gives the same slices on every host.
-constexpr std::size_t kSearchSliceBytes = 512 << 10;
+constexpr std::size_t kSearchSliceBytes = 256 << 10;
 constexpr std::size_t kSearchBytesPerLine = 100;
+constexpr std::chrono::milliseconds kSearchRepaintInterval{25};
 
 ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
     if (!row.entry()) {
@@ -81,7 +84,11 @@ base::Endpoint findAddress(const diagnosis::ClusterStatus* status, const std::st
 ConsoleModel::ConsoleModel(QObject* parent) : KeyedModel(parent) {
     m_searchTimer.setSingleShot(true);
     connect(&m_searchTimer, &QTimer::timeout, this, [this] {
-        search();
+        // A repaint takes longer than a slice that needs no decoding.
+        const QDeadlineTimer repaint(kSearchRepaintInterval);
+        do {
+            search();
+        } while (isSearching() && !repaint.hasExpired());
         Q_EMIT searchProgressed();
     });
 }

@@ -5,6 +5,9 @@
 #include <deque>
 #include <functional>
 #include <iterator>
+#include <memory>
+#include <optional>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -37,7 +40,9 @@ public:
         const auto index = static_cast<std::size_t>(row);
         return m_filter ? m_matching[index] : m_lines[index].number;
     }
-    const Line& at(int row) const {
+    const Line& at(int row) const { return *share(row); }
+    /// Returns the line of a row, which then outlives its removal.
+    std::shared_ptr<const Line> share(int row) const {
         const auto index = static_cast<std::size_t>(row);
         return m_lines[m_filter ? lowerBound(m_matching[index]) : index].line;
     }
@@ -49,7 +54,7 @@ public:
         const std::size_t count =
             std::min(maxDistance, isForward ? m_lines.size() - start - 1 : start);
         for (std::size_t distance = 1; distance <= count; ++distance) {
-            const Line& line = m_lines[isForward ? start + distance : start - distance].line;
+            const Line& line = *m_lines[isForward ? start + distance : start - distance].line;
             if (predicate(line)) {
                 return &line;
             }
@@ -60,7 +65,7 @@ public:
     /// change the size of a line.
     void forEachLine(const std::function<void(Line&)>& visit) {
         for (Entry& entry : m_lines) {
-            visit(entry.line);
+            visit(*entry.line);
         }
     }
     /// Returns the row of a line, or -1 if it is filtered out or was dropped.
@@ -85,8 +90,9 @@ public:
             if (m_filter && m_filter(line)) {
                 visible.push_back(m_nextNumber);
             }
-            m_bytes += line.memoryUsage();
-            incoming.push_back({m_nextNumber, std::move(line)});
+            const std::size_t bytes = line.memoryUsage();
+            m_bytes += bytes;
+            incoming.push_back({m_nextNumber, bytes, std::make_shared<Line>(std::move(line))});
             ++m_nextNumber;
         }
         const auto count = static_cast<int>(m_filter ? visible.size() : incoming.size());
@@ -100,28 +106,57 @@ public:
         }
     }
 
-    /// Removes the lines for which `shouldDrop` returns true. The caller must wrap this call in a
-    /// layout change.
-    void dropIf(const Predicate& shouldDrop) {
-        for (const Entry& entry : m_lines) {
-            m_bytes -= shouldDrop(entry.line) ? entry.line.memoryUsage() : 0;
-        }
-        std::erase_if(m_lines, [&](const Entry& entry) { return shouldDrop(entry.line); });
-        std::erase_if(m_matching, [this](std::uint64_t number) {
-            return !hasLineNumberAt(lowerBound(number), number);
+    /// Removes and returns the lines for which `shouldDrop` returns true. The caller must wrap this
+    /// call in a layout change.
+    std::vector<std::shared_ptr<const Line>> dropIf(const Predicate& shouldDrop) {
+        std::vector<std::shared_ptr<const Line>> lines;
+        std::vector<std::uint64_t> dropped;
+        std::erase_if(m_lines, [&](const Entry& entry) {
+            const bool isDropped = shouldDrop(*entry.line);
+            if (isDropped) {
+                m_bytes -= entry.bytes;
+                dropped.push_back(entry.number);
+                lines.push_back(entry.line);
+            }
+            return isDropped;
         });
+        std::deque<std::uint64_t> matching;
+        std::ranges::set_difference(m_matching, dropped, std::back_inserter(matching));
+        m_matching = std::move(matching);
+        return lines;
     }
 
-    /// Sets the filter; an empty function shows all lines. The caller must wrap this call in a
-    /// layout change.
+    /// Sets the filter; an empty function shows all lines. It applies to new lines at once, and to
+    /// the others when search() reaches them. Only removing the filter changes the rows at once.
     void setFilter(Predicate filter) {
+        if (!m_filter) {
+            m_matching.assign_range(m_lines | std::views::transform(&Entry::number));
+        }
         m_filter = std::move(filter);
-        m_matching.clear();
-        for (std::size_t i = 0; m_filter && i < m_lines.size(); ++i) {
-            if (m_filter(m_lines[i].line)) {
-                m_matching.push_back(m_lines[i].number);
+        m_nextSearched = m_filter ? std::optional<std::uint64_t>(0) : std::nullopt;
+    }
+    bool isSearching() const { return m_nextSearched.has_value(); }
+    /// Applies the filter to further lines for as long as `canContinue` returns true. The caller
+    /// must wrap this call in a layout change.
+    void search(const std::function<bool()>& canContinue) {
+        if (!m_nextSearched) {
+            return;
+        }
+        std::deque<std::uint64_t> matching(m_matching.begin(),
+                                           std::ranges::lower_bound(m_matching, *m_nextSearched));
+        std::size_t index = lowerBound(*m_nextSearched);
+        for (; index < m_lines.size() && canContinue(); ++index) {
+            if (m_filter(*m_lines[index].line)) {
+                matching.push_back(m_lines[index].number);
             }
         }
+        m_nextSearched.reset();
+        if (index < m_lines.size()) {
+            m_nextSearched = m_lines[index].number;
+            matching.insert(matching.end(), std::ranges::lower_bound(m_matching, *m_nextSearched),
+                            m_matching.end());
+        }
+        m_matching = std::move(matching);
     }
 
     /// Removes all lines without reusing their numbers. The caller must wrap this call in a model
@@ -135,7 +170,9 @@ public:
 private:
     struct Entry {
         std::uint64_t number = 0;
-        Line line;
+        std::size_t bytes = 0;
+        /// A pointer is much cheaper to move in dropIf().
+        std::shared_ptr<Line> line;
     };
 
     /// Returns the index of the first line whose number is at least `number`.
@@ -160,7 +197,7 @@ private:
             return bytes > m_maxBytes || m_lines.size() - count + incoming.size() > m_maxLines;
         };
         while (count < m_lines.size() && exceedsLimits()) {
-            bytes -= m_lines[count++].line.memoryUsage();
+            bytes -= m_lines[count++].bytes;
         }
         return count;
     }
@@ -191,7 +228,7 @@ private:
             m_hooks.beginRemove(0, static_cast<int>(rows) - 1);
         }
         for (std::size_t i = 0; i < count; ++i) {
-            m_bytes -= m_lines[i].line.memoryUsage();
+            m_bytes -= m_lines[i].bytes;
         }
         m_lines.erase(m_lines.begin(), m_lines.begin() + static_cast<std::ptrdiff_t>(count));
         m_matching.erase(m_matching.begin(), retained);
@@ -207,6 +244,8 @@ private:
     Predicate m_filter;
     /// Numbers of the lines that match the filter. Unused while no filter is set.
     std::deque<std::uint64_t> m_matching;
+    /// The number of the first line that may have the result of an earlier filter.
+    std::optional<std::uint64_t> m_nextSearched;
     std::uint64_t m_nextNumber = 0;
     std::size_t m_bytes = 0;
 };

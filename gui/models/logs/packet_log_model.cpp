@@ -1,6 +1,7 @@
 #include "gui/models/logs/packet_log_model.h"
 
 #include <QMetaMethod>
+#include <QThreadPool>
 #include <algorithm>
 #include <numeric>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/diagnosis/status/member_status.h"
 #include "engine/monitor/events/payload_decoder.h"
+#include "engine/monitor/filter/fold_case.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/logs/console_row.h"
@@ -32,6 +34,11 @@ constexpr int kRowPreviewChars = 60;
 constexpr int kSearchedPayloadChars = 2000;
 /// Maximum number of payload bytes of one packet that a search decodes.
 constexpr std::size_t kMaxSearchDecodedBytes = 4096;
+/// A slice of a search ends after it has built this many bytes of text, to which each new text and
+/// each tested packet add a share.
+constexpr std::size_t kSliceBytes = 512 << 10;
+constexpr std::size_t kBytesPerText = 200;
+constexpr std::size_t kBytesPerTest = 10;
 /// An ack follows its ping within the probe interval, so it is not searched further away.
 constexpr std::size_t kMaxCounterpartDistance = 10'000;
 
@@ -58,13 +65,30 @@ struct PacketEnd {
         }
         return name ? name->escaped() : addressText();
     }
+    /// Returns what a filter can call a peer, or nothing for the session's own end.
+    std::vector<std::string> listPeerNames() const {
+        if (isOwn()) {
+            return {};
+        }
+        std::vector<std::string> names{address.toString(), address.ip.toString()};
+        if (name) {
+            names.push_back(name->escaped().toStdString());
+        }
+        return names;
+    }
     bool matches(const FilterTerm& term) const {
         return isOwn() ? matchesAny(term, {text(), QStringLiteral("Swimscope")})
                        : matchesPeer(term);
     }
     bool matchesPeer(const FilterTerm& term) const {
-        return !isOwn() && matchesAny(term, {text(), addressText(),
-                                             QString::fromStdString(address.ip.toString())});
+        // Formatting the addresses would take most of the time, and they rarely can match.
+        const bool canBeAddress =
+            term.foldedValue.find_first_not_of("0123456789abcdef.:[]") == std::string::npos ||
+            address.ip.scopeId() != 0;
+        if (!canBeAddress) {
+            return !isOwn() && name && matchesText(term, name->escaped());
+        }
+        return term.matchesAny(listPeerNames());
     }
 
     const base::Endpoint& address;
@@ -164,41 +188,35 @@ QString makePacketTerm(const LoggedPacket& logged, int column) {
     }
 }
 
-/// Searches the raw bytes, which contain all strings, and then the decoded user messages. Decoding
-/// every ack and member list too would delay each keystroke.
-bool matchesPayloads(const capture::Packet& packet, const FilterTerm& term,
-                     const payload::SchemaRef& schema) {
-    const auto matchesBytes = [&term](base::BytesView bytes) {
-        return term.matchesText(base::asText(bytes));
-    };
-    if (capture::hasContent(packet, matchesBytes)) {
-        return true;
+/// Has the raw bytes, which contain all strings, and the decoded user messages. Decoding every ack
+/// and member list too would take too long.
+std::string makeSearchText(const LoggedPacket& logged, const payload::SchemaRef& schema) {
+    std::string text = translatePhrase(logged.summary.text).toStdString();
+    const auto add = [&text](std::string_view part) { text.append(1, '\n').append(part); };
+    for (const int column : {PacketLogModel::From, PacketLogModel::To}) {
+        std::ranges::for_each(packetEnd(logged, column).listPeerNames(), add);
     }
+    capture::hasContent(logged.packet, [&add](base::BytesView bytes) {
+        add(base::asText(bytes));
+        return false;
+    });
     std::size_t total = 0;
-    for (const base::BytesView payload : capture::listUserPayloads(packet)) {
+    for (const base::BytesView payload : capture::listUserPayloads(logged.packet)) {
         total += payload.size();
-        if (total <= kMaxSearchDecodedBytes &&
-            matchesText(term, translatePhrase(payload::previewPayloadTree(
-                                  payload, kSearchedPayloadChars, {schema})))) {
-            return true;
+        if (total > kMaxSearchDecodedBytes) {
+            break;
+        }
+        const base::Phrase preview =
+            payload::previewPayloadTree(payload, kSearchedPayloadChars, {schema});
+        if (preview != base::verbatim(std::string(base::asText(payload)))) {
+            add(translatePhrase(preview).toStdString());
         }
     }
-    return false;
+    return filter::foldCase(text);
 }
 
-bool matchesFreeText(const LoggedPacket& logged, const FilterTerm& term,
-                     const payload::SchemaRef& schema) {
-    return matchesEitherPeer(logged, term) ||
-           matchesText(term, translatePhrase(logged.summary.text)) ||
-           matchesPayloads(logged.packet, term, schema);
-}
-
-bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term,
-                   const payload::SchemaRef& schema) {
+bool matchesPacketField(const LoggedPacket& logged, const FilterTerm& term) {
     const capture::Packet& packet = logged.packet;
-    if (!term.field) {
-        return matchesFreeText(logged, term, schema);
-    }
     switch (*term.field) {
         case PacketLogModel::From:
         case PacketLogModel::To:
@@ -212,13 +230,13 @@ bool matchesPacket(const LoggedPacket& logged, const FilterTerm& term,
         case PacketLogModel::Bytes:
             return term.matchesNumber(static_cast<double>(packet.size()));
         case TypeField:
-            return matchesAny(term, toStringList(logged.summary.types));
+            return std::ranges::any_of(logged.summary.types, [&term](std::string_view type) {
+                return term.matchesText(type);
+            });
         case MentionedNodeField:
             return matchesAny(term, TextFormat::escapeNames(logged.summary.nodes));
-        case SeqNoField:
-            return logged.summary.probe && term.matchesNumber(logged.summary.probe->seqNo);
         default:
-            return matchesFreeText(logged, term, schema);
+            return logged.summary.probe && term.matchesNumber(logged.summary.probe->seqNo);
     }
 }
 
@@ -251,7 +269,10 @@ PacketLogModel::PacketLogModel(QObject* parent)
             {[this](int first, int last) { beginInsertRows({}, first, last); },
              [this] { endInsertRows(); },
              [this](int first, int last) { beginRemoveRows({}, first, last); },
-             [this] { endRemoveRows(); }}) {}
+             [this] { endRemoveRows(); }}) {
+    m_searchTimer.setSingleShot(true);
+    connect(&m_searchTimer, &QTimer::timeout, this, &PacketLogModel::search);
+}
 
 int PacketLogModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : m_log.rowCount();
@@ -388,9 +409,12 @@ void PacketLogModel::makeRoomFor(const std::vector<Row>& rows) {
     };
     const std::uint64_t lastOther = selectOldest(std::not_fn(isOldRoutine));
     changeLog([&] {
-        m_log.dropIf([&](const Row& row) {
+        auto dropped = m_log.dropIf([&](const Row& row) {
             return isOldRoutine(row) || row.logged.packet.number <= lastOther;
         });
+        // Freeing a quarter of the table would be the longest pause of a capture.
+        QThreadPool::globalInstance()->start(
+            [rows = std::make_shared<decltype(dropped)>(std::move(dropped))] { rows->clear(); });
     });
 }
 
@@ -416,7 +440,12 @@ void PacketLogModel::setStatus(const diagnosis::ClusterStatusRef& status) {
     m_status = status;
     m_peerNames.setStatus(status);
     bool hasNewNames = false;
-    m_log.forEachLine([&](Row& row) { hasNewNames |= addNames(row.logged); });
+    m_log.forEachLine([&](Row& row) {
+        if (addNames(row.logged)) {
+            hasNewNames = true;
+            row.searchText.clear();
+        }
+    });
     if (hasNewNames) {
         applyFilters();
     }
@@ -517,7 +546,11 @@ FilterFields PacketLogModel::filterFields() {
 }
 
 void PacketLogModel::setSchema(payload::SchemaRef schema) {
+    if (schema == m_schema) {
+        return;
+    }
     m_schema = std::move(schema);
+    m_log.forEachLine([](Row& row) { row.searchText.clear(); });
     applyFilters();
 }
 
@@ -527,15 +560,30 @@ FilterError PacketLogModel::setFilter(const QString& text) {
     return m_filter.error();
 }
 
-bool PacketLogModel::isShown(const Row& row) const {
+bool PacketLogModel::matchesFreeText(const Row& row, const FilterTerm& term) {
+    if (!row.searchText.empty()) {
+        return term.matchesFolded(row.searchText);
+    }
+    std::string text = makeSearchText(row.summarized(), m_schema);
+    m_searchedBytes += kBytesPerText + text.size();
+    const bool isMatch = term.matchesFolded(text);
+    if (text.size() < row.logged.packet.memoryUsage()) {
+        row.searchText = std::move(text);
+    }
+    return isMatch;
+}
+
+bool PacketLogModel::isShown(const Row& row) {
     if (row.logged.packet.isMeasurement && !areMeasurementsShown()) {
         return false;
     }
     if (m_message && !m_message->contains(row.logged)) {
         return false;
     }
-    return m_filter.matches(
-        [&](const FilterTerm& term) { return matchesPacket(row.summarized(), term, m_schema); });
+    return m_filter.matches([&](const FilterTerm& term) {
+        m_searchedBytes += row.hasSummary ? kBytesPerTest : kBytesPerText / 2;
+        return term.field ? matchesPacketField(row.summarized(), term) : matchesFreeText(row, term);
+    });
 }
 
 void PacketLogModel::changeLog(const std::function<void()>& change) {
@@ -545,27 +593,60 @@ void PacketLogModel::changeLog(const std::function<void()>& change) {
 }
 
 void PacketLogModel::applyFilters() {
-    changeLog([this] { m_log.setFilter([this](const Row& row) { return isShown(row); }); });
+    m_log.setFilter([this](const Row& row) { return isShown(row); });
+    search();
+}
+
+void PacketLogModel::search() {
+    m_searchedBytes = 0;
+    changeLog([this] { m_log.search([this] { return m_searchedBytes < kSliceBytes; }); });
+    if (isSearching()) {
+        m_searchTimer.start();
+    }
     Q_EMIT stateChanged();
 }
 
-ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
-    std::vector<QVariantList> cells;
-    for (const int row : rows) {
-        const capture::Packet& captured = packet(row).packet;
-        const PacketEnd from = packetEnd(packet(row), From);
-        const PacketEnd to = packetEnd(packet(row), To);
-        cells.push_back({makeTimeCell(captured.time), from.text(), from.addressText(), to.text(),
-                         to.addressText(), transportName(captured).toLower(),
-                         static_cast<qint64>(captured.size()), captured.isMeasurement,
-                         translatePhrase(packet(row).summary.text)});
+void PacketLogModel::finishSearch() {
+    while (isSearching()) {
+        search();
     }
-    return {
-        QStringLiteral("packets"),
-        {"at", "from", "fromAddress", "to", "toAddress", "transport", "bytes", "measurement",
-         "text"},
-        rows.size(),
-        [cells = std::move(cells)](qsizetype row) { return cells[static_cast<std::size_t>(row)]; }};
+}
+
+ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {
+    // A packet never changes, so the exporting thread can read it. The rest of its row can change.
+    struct Exported {
+        std::shared_ptr<const Row> row;
+        LoggedPacket names;
+    };
+    auto exported = std::make_shared<std::vector<Exported>>();
+    exported->reserve(static_cast<std::size_t>(rows.size()));
+    for (const int row : rows) {
+        const LoggedPacket& logged = m_log.at(row).logged;
+        exported->push_back(
+            {m_log.share(row), {{}, {}, logged.fromName, logged.toName, logged.localName}});
+    }
+    const auto makeCells = [exported](qsizetype index) -> QVariantList {
+        const auto& [row, names] = (*exported)[static_cast<std::size_t>(index)];
+        LoggedPacket logged = names;
+        logged.packet = row->logged.packet;
+        const capture::Packet& captured = logged.packet;
+        const PacketEnd from = packetEnd(logged, From);
+        const PacketEnd to = packetEnd(logged, To);
+        return {makeTimeCell(captured.time),
+                from.text(),
+                from.addressText(),
+                to.text(),
+                to.addressText(),
+                transportName(captured).toLower(),
+                static_cast<qint64>(captured.size()),
+                captured.isMeasurement,
+                translatePhrase(capture::summarize(captured).text)};
+    };
+    return {QStringLiteral("packets"),
+            {"at", "from", "fromAddress", "to", "toAddress", "transport", "bytes", "measurement",
+             "text"},
+            rows.size(),
+            makeCells};
 }
 
 }  // namespace swimscope::gui

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <QAbstractTableModel>
+#include <QTimer>
 #include <optional>
+#include <string>
 
 #include "engine/monitor/capture/packet_description.h"
 #include "engine/monitor/diagnosis/status/cluster_status_ref.h"
@@ -29,7 +31,8 @@ struct LoggedPacket {
 /// Bounded table of the captured packets, oldest first. The model also stores whether the capture
 /// is running, which SessionBridge passes to the session. A replay does not affect the model.
 ///
-/// A full table discards a quarter of its packets, and the old routine packets first.
+/// A full table discards a quarter of its packets, and the old routine packets first. A filter is
+/// applied in slices, as in ConsoleModel.
 class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -108,6 +111,9 @@ public:
     static FilterFields filterFields();
     /// An invalid expression shows all rows.
     FilterError setFilter(const QString& text);
+    bool isSearching() const { return m_log.isSearching(); }
+    /// Blocks until the filter has reached all packets.
+    void finishSearch();
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
@@ -126,6 +132,9 @@ private:
         mutable LoggedPacket logged;
         mutable bool hasSummary = false;
         bool isRoutine = false;
+        /// The case-folded text in which free text is searched, or empty. It is kept only if it is
+        /// smaller than the packet.
+        mutable std::string searchText{};
     };
     /// The message to which the rows are limited.
     struct MessageScope {
@@ -143,9 +152,12 @@ private:
     /// Also emits packetCaptured().
     std::vector<Row> makeRows(std::vector<capture::Packet> packets);
     void makeRoomFor(const std::vector<Row>& rows);
-    bool isShown(const Row& row) const;
+    bool isShown(const Row& row);
+    bool matchesFreeText(const Row& row, const FilterTerm& term);
     void changeLog(const std::function<void()>& change);
     void applyFilters();
+    /// Evaluates one slice, and schedules the next one.
+    void search();
 
     FilteredLog<Row> m_log;
     Capture m_capture = Capture::NotRequested;
@@ -154,6 +166,9 @@ private:
     std::uint64_t m_droppedCount = 0;
     std::uint64_t m_lastAnnounced = 0;
     Filter m_filter;
+    QTimer m_searchTimer;
+    /// The work of the current slice; see kSliceBytes.
+    std::size_t m_searchedBytes = 0;
     payload::SchemaRef m_schema;
     std::optional<MessageScope> m_message;
     bool m_isJoinMode = false;

@@ -206,6 +206,7 @@ QWidget* PacketsPage::makeList() {
 }
 
 ExportTable PacketsPage::exportRows(RowScope which) const {
+    m_model.finishSearch();
     return m_model.exportRows(rowIndexes(*m_table, which));
 }
 
@@ -348,9 +349,9 @@ void PacketsPage::refresh() {
         count = tr("%1, %2 dropped")
                     .arg(count, TextFormat::number(static_cast<qint64>(m_model.droppedCount())));
     }
-    m_filter->setCountText(count);
+    m_filter->setCountText(m_model.isSearching() ? tr("Searching…") : count);
     m_empty->setText(describeEmptyList());
-    m_empty->setVisible(m_model.rowCount() == 0);
+    m_empty->setVisible(m_model.rowCount() == 0 && !m_model.isSearching());
     if (m_isFollowing) {
         m_table->scrollToBottom();
     }

@@ -14,7 +14,7 @@ namespace {
 
 void paintSegments(QPainter& painter, const TimeSeries& series, const QList<QLineF>& lines,
                    std::optional<QPointF> endMark, double lineWidth) {
-    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setRenderHint(QPainter::Antialiasing, lineWidth > 0);
     painter.setPen(QPen(theme().*series.color, lineWidth));
     painter.drawLines(lines);
     if (!endMark) {
@@ -66,6 +66,7 @@ void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& 
     painter.setPen(Qt::NoPen);
     painter.setBrush(seriesRangeColor(series));
     QList<QLineF> lines;
+    QList<QLineF> ranges;
     std::optional<QPointF> last;
     // Runs from the value of the previous point to its bound. Unset where the line is interrupted.
     std::optional<QLineF> before;
@@ -80,7 +81,9 @@ void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& 
                            toPosition(point.seconds, point.bound.value_or(*point.value)));
         // A point without a predecessor gets a short stub, so that it is visible on its own.
         const QLineF from = before.value_or(range.translated(-1, 0));
-        if (from.dy() != 0 || range.dy() != 0) {
+        if (lineWidth == 0) {
+            ranges << range;
+        } else if (from.dy() != 0 || range.dy() != 0) {
             painter.drawConvexPolygon(QPolygonF{from.p1(), from.p2(), range.p2(), range.p1()});
         }
         if (series.kind == TimeSeries::Kind::Steps) {
@@ -92,6 +95,9 @@ void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& 
         before = range;
         last = range.p1();
     }
+    painter.setRenderHint(QPainter::Antialiasing, false);
+    painter.setPen(QPen(seriesRangeColor(series), 0));
+    painter.drawLines(ranges);
     paintSegments(painter, series, lines, last, lineWidth);
     painter.restore();
 }

@@ -44,7 +44,7 @@ struct TimeSeries {
 };
 
 /// Paints the line, its value range and its end mark. Values are clamped to the axes. `lineWidth`
-/// is in pixels.
+/// is in pixels, and 0 selects hairlines without antialiasing.
 void paintSeries(QPainter& painter, const TimeSeries& series, const base::Axis& time,
                  const base::Axis& values, double lineWidth = 1.6);
 /// Paints a sample of the line's color and end mark for a legend.

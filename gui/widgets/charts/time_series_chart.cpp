@@ -197,8 +197,19 @@ void TimeSeriesChart::paintEvent(QPaintEvent*) {
     paintValueGrid(painter, time, values, m_format);
     paintTimeLabels(painter, time, values.start + 3);
     painter.setRenderHint(QPainter::Antialiasing);
+    // So many points overlap anyway, and Qt draws plain hairlines about ten times as fast.
+    constexpr std::size_t kMaxSmoothPoints = 4000;
+    std::size_t points = 0;
+    for (const TimeSeries& series : m_series) {
+        points += series.points.size();
+    }
+    const bool isDense = points > kMaxSmoothPoints;
     for (const auto& series : std::views::reverse(m_series)) {
-        paintSeries(painter, series, time, values);
+        if (isDense) {
+            paintSeries(painter, series, time, values, /*lineWidth=*/0);
+        } else {
+            paintSeries(painter, series, time, values);
+        }
         paintFailureMarks(painter, series, time, values.start);
     }
     if (m_wallScale) {

@@ -95,6 +95,31 @@ private Q_SLOTS:
         QVERIFY(scopeText().contains("discarded"));
     }
 
+    void filtersManyPacketsInSlices() {
+        using namespace swimscope;
+        PacketLogModel model;
+        capture::PacketBatch batch;
+        for (std::uint64_t number = 1; number <= 10'000; ++number) {
+            const std::string message = "\x08Order " + std::to_string(number % 100) + '.';
+            batch.packets.push_back({.number = number,
+                                     .parts = {{.kind = capture::Part::Kind::Message,
+                                                .bytes = base::toBytes(message)}}});
+        }
+        model.append(std::move(batch), nullptr);
+        model.setFilter("\"order 7.\"");
+        QVERIFY(model.isSearching());
+        QTRY_VERIFY_WITH_TIMEOUT(!model.isSearching(), kTimeoutMs);
+        QCOMPARE(model.rowCount(), 100);
+
+        // The texts are known now.
+        model.setFilter("\"order 8.\" | \"order 9.\"");
+        QVERIFY(!model.isSearching());
+        QCOMPARE(model.rowCount(), 200);
+        const ExportTable exported = model.exportRows({0, 199});
+        model.reset(PacketLogModel::Availability::None);
+        QVERIFY(exported.row(1).last().toString().startsWith("user"));
+    }
+
     void discardsRoutinePacketsFirst() {
         using swimscope::wire::MessageType;
         PacketLogModel model;

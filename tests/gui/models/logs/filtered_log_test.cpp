@@ -86,6 +86,7 @@ private Q_SLOTS:
         auto log = makeLog(4, 1000);
         log.append(entries(1, 4));
         log.setFilter(isEven);
+        log.search([] { return true; });
         QCOMPARE(values(log), (QList<int>{2, 4}));
         m_hookCalls.clear();
         log.append(entries(5, 5));
@@ -97,6 +98,25 @@ private Q_SLOTS:
         QCOMPARE(log.findRow(log.lineNumberAt(1) - 1), -1);
         log.setFilter({});
         QCOMPARE(values(log), (QList<int>{3, 4, 5, 6}));
+    }
+
+    void keepsTheEarlierResultsUntilTheSearchReachesThem() {
+        auto log = makeLog(7, 1000);
+        log.append(entries(1, 6));
+        log.setFilter(isEven);
+        int budget = 3;
+        const auto canContinue = [&budget] { return budget-- > 0; };
+        log.search(canContinue);
+        QCOMPARE(values(log), (QList<int>{2, 4, 5, 6}));
+        QVERIFY(log.isSearching());
+
+        log.append(entries(7, 9));
+        log.dropIf([](const Entry& entry) { return entry.value == 4; });
+        QCOMPARE(values(log), (QList<int>{5, 6, 8}));
+        budget = 10;
+        log.search(canContinue);
+        QCOMPARE(values(log), (QList<int>{6, 8}));
+        QVERIFY(!log.isSearching());
     }
 
     void neverReusesNumbers() {
