@@ -618,6 +618,17 @@ TEST(TextCodec, DerivesFlagsFromTextsOnlyInAnOlderFinding) {
     }
 }
 
+TEST(TextCodec, ReadsARecoveringFindingAsActive) {
+    diagnosis::Finding finding;
+    finding.state = diagnosis::FindingState::Resolved;
+    base::Bytes bytes = encodeFinding(finding);
+    // Field 17 changes from FINDING_STATE_RESOLVED to FINDING_STATE_RECOVERING.
+    const std::size_t position = base::asText(bytes).rfind("\x88\x01\x03");
+    ASSERT_NE(position, std::string_view::npos);
+    bytes[position + 2] = 2;
+    EXPECT_EQ(decodeFinding(bytes).value().state, diagnosis::FindingState::Active);
+}
+
 TEST(TextCodec, FlattensAPhraseThatIsNestedTooDeeply) {
     const base::Phrase list = base::formatList(std::vector<std::string>(100, "node"), 100);
     const auto decoded = decodePhrase(encodePhrase(list));

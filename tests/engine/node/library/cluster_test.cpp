@@ -770,6 +770,8 @@ TEST(Cluster, StopWorksFromSignalHandler) {
 
 TEST(Cluster, FdIsReadableWhileEventsArePending) {
     TestNode a("a");
+    // The join state follows the first event. metrics() waits for the node's thread.
+    ASSERT_GT(a->metrics().queuedEvents, 1u);
     pollfd waiting{a->fd(), POLLIN, 0};
     ASSERT_EQ(::poll(&waiting, 1, 60'000), 1);
     EXPECT_TRUE(a->dispatch());
