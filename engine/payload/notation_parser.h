@@ -17,8 +17,8 @@ namespace swimscope::payload {
 class NotationParser {
 public:
     enum class Grammar : std::uint8_t { Json, Notation };
-    /// The valid parts of the result. With Limits, those are the offset and the flags, and the
-    /// memory does not grow with the number of values.
+    /// The valid parts of the result. With Limits, those are the offset, the flags and the outer
+    /// span, and the memory does not grow with the number of values.
     enum class Output : std::uint8_t { Limits, Values, ValuesAndSpans };
 
     NotationParser(std::string_view text, Grammar grammar, Output output)
@@ -127,7 +127,7 @@ private:
                 parent.children.clear();
             }
             json::Value& child = parent.children.emplace_back();
-            ValueSpan& childSpan = hasSpans ? span.children.emplace_back() : span;
+            ValueSpan& childSpan = hasSpans ? span.children.emplace_back() : m_unusedSpan;
             childSpan.keyBegin = m_offset;
             if (parent.type == json::Type::Object && !readKey(child, depth)) {
                 return false;
@@ -311,6 +311,7 @@ private:
     const Output m_output;
     std::size_t m_offset = 0;
     std::size_t m_valueCount = 0;
+    ValueSpan m_unusedSpan;
     ParsedNotation m_result;
 };
 

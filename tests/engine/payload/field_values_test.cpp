@@ -1,10 +1,10 @@
 #include "engine/payload/field_values.h"
 
-#include <random>
 #include <string>
 
 #include <gtest/gtest.h>
 
+#include "engine/common/base/random.h"
 #include "tests/support/sensor_schema.h"
 
 namespace swimscope::payload {
@@ -52,12 +52,13 @@ TEST(FieldValues, DecodingAlongAPathChangesNoResult) {
         R"( "counters": {"a": 1, "b": 0}, "at": "2027-01-02T03:04:05Z", "ttl": "2s", "host": "h"},)"
         R"( {"room": "attic", "id": 7, "port": 80, "20": {"1": "x"}}]}))",
         schema);
-    std::mt19937 random(1);
+    base::Random random(1);
     std::size_t values = 0;
     for (int round = 0; round < 1500; ++round) {
         base::Bytes bytes = valid;
         for (int changes = round % 3; changes > 0; --changes) {
-            bytes[random() % bytes.size()] ^= static_cast<std::uint8_t>(1 << random() % 8);
+            bytes[random.nextBelow(bytes.size())] ^=
+                static_cast<std::uint8_t>(1 << random.nextBelow(8));
         }
         for (const char* text :
              {"readings", "readings.temp", "readings.2", "readings.samples", "readings.counters.b",

@@ -62,7 +62,7 @@ TEST(PayloadSource, LocatesInvalidInput) {
     for (std::size_t i = 0; i < manyValues.size(); i += 2) {
         manyValues[i] = '0';
     }
-    EXPECT_EQ(error(SourceSyntax::Msgpack, '[' + manyValues + "0]"),
+    EXPECT_EQ(readPayloadSource("msgpack([" + manyValues + "0])").error().text.english(),
               "Invalid JSON: too many values or nested levels");
     const std::string nested = R"({"1": "a\"]", "2": [{}, {"3:bytes": "f"}]})";
     EXPECT_EQ(encodePayload({SourceSyntax::Protobuf, nested}).error().offset, nested.find("\"3:"));
