@@ -269,9 +269,10 @@ def print_message_table(programs, bare_tcp, text):
         print_row(title, *cells, *(f"{value:,}" for value in sizes))
         if sizes[1] > sizes[0]:
             sys.exit(f"Invalid size of '{title}': expected at most Go's {sizes[0]:,} bytes")
-    _, (send, receive) = summarize_times(
+    _, times = summarize_times(
         [list(map(float, subprocess.check_output(bare_tcp).split())) for _ in range(ROUNDS)])
-    print_row("Bare TCP connection, 200 B", "", send, "", "", receive, "", "", "")
+    print_row("Bare TCP connection, 200 B", "", times[0], "", "", times[1], "", "", "")
+    print_row("Bare UDP packet, 200 B", "", times[2], "", "", times[3], "", "", "")
 
 
 def main():

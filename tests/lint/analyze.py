@@ -120,7 +120,8 @@ def find_unit(file, units):
         for unit in nearest:
             if any(include in source.read_bytes() for source in unit.sources):
                 return unit
-    return nearest[0]
+    # A benchmark of the GUI needs the folders of Qt.
+    return max(units, key=lambda unit: (count_shared_folders(unit), len(unit.options)))
 
 
 def find_gcc_folder():

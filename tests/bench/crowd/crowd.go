@@ -25,6 +25,7 @@ const (
 	indirectPingMsg = 1
 	ackMsg          = 2
 	pushPullMsg     = 6
+	compoundMsg     = 7
 	compressMsg     = 9
 	nackMsg         = 11
 	checksumMsg     = 12
@@ -85,6 +86,12 @@ func (n node) respond(source io.Reader) []byte {
 		in.Discard(crc32.Size)
 		return n.respond(in)
 	}
+	if kind == compoundMsg {
+		// memberlist appends its gossip to a ping, so only the first part needs a response.
+		count, _ := in.ReadByte()
+		in.Discard(2 * int(count))
+		return n.respond(in)
+	}
 	var request struct {
 		SeqNo uint32
 		Node  string
@@ -118,6 +125,9 @@ func (n node) serveTCP(listener net.Listener) {
 		conn := must(listener.Accept())
 		go func() {
 			conn.Write(n.respond(conn))
+			// Unread bytes of a user message would reset the connection.
+			conn.(*net.TCPConn).CloseWrite()
+			io.Copy(io.Discard, conn)
 			conn.Close()
 		}()
 	}

@@ -1,6 +1,8 @@
 // Prints the CPU time in microseconds that the sender and the receiver need for one TCP connection
-// without memberlist. The sender writes 200 bytes and waits until the receiver closes.
+// without memberlist, and then for one UDP packet. The sender writes 200 bytes, and waits until the
+// receiver closes the connection.
 #include <array>
+#include <barrier>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
@@ -24,7 +26,7 @@ void check(bool ok) {
 }
 
 /// Returns the CPU time of the calling thread per call of `work`, in microseconds.
-double measure(const auto& work) {
+double measure(auto work) {
     timespec start{};
     timespec end{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &start);
@@ -65,4 +67,27 @@ int main() {
     });
     receiver.join();
     std::cout << sendTime << " " << receiveTime << "\n";
+
+    const int inbound = socket(AF_INET, SOCK_DGRAM, 0);
+    const int outbound = socket(AF_INET, SOCK_DGRAM, 0);
+    check(bind(inbound, address, length) == 0);
+    // As in beside_go.py, a batch fits in the receive buffer.
+    constexpr int kBatch = 50;
+    std::barrier batchEnd(2);
+    const auto inBatches = [&batchEnd](const auto& transfer) {
+        return measure([&, count = 0]() mutable {
+            std::array<char, kSize> message{};
+            check(transfer(message.data()) == kSize);
+            if (++count % kBatch == 0) {
+                batchEnd.arrive_and_wait();
+            }
+        });
+    };
+    receiver = std::thread([&] {
+        receiveTime = inBatches([&](char* data) { return recv(inbound, data, kSize, 0); });
+    });
+    const double packetTime =
+        inBatches([&](char* data) { return sendto(outbound, data, kSize, 0, address, length); });
+    receiver.join();
+    std::cout << packetTime << " " << receiveTime << "\n";
 }
