@@ -25,8 +25,8 @@ struct FieldValue {
 };
 using FieldValues = std::vector<FieldValue>;
 
-/// Like decodePayload() for the typed form, but protobuf can lack the fields that readField() does
-/// not need for `path`.
+/// Like decodePayload() for the typed form, but the result can lack the fields that readField()
+/// does not need for `path`.
 DecodedPayload decodePayloadAlong(base::BytesView bytes, const FieldPath& path,
                                   const PayloadSchema& schema);
 

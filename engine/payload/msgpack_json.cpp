@@ -180,10 +180,11 @@ public:
     MsgpackConverter(base::BytesView bytes, PayloadForm form)
         : m_bytes(bytes), m_reader(bytes), m_form(form) {}
 
-    /// Also fills `span`, unless it is null.
-    bool readValue(json::Value& value, ValueSpan* span) {
+    /// Also fills `span`, unless it is null. A span requires an empty projection.
+    bool readValue(json::Value& value, ValueSpan* span, Projection projection) {
         const std::size_t begin = offset();
-        const bool isValid = isAtContainer() ? readContainer(value, span) : readScalar(value);
+        const bool isValid =
+            isAtContainer() ? readContainer(value, span, projection) : readScalar(value);
         if (span != nullptr) {
             span->begin = begin;
             span->end = offset();
@@ -194,8 +195,9 @@ public:
 private:
     std::size_t offset() const { return m_bytes.size() - m_reader.remaining(); }
     bool isAtContainer() const { return isMsgpackContainer(msgpackTypeOf(m_bytes[offset()])); }
+    bool isAtString() const { return msgpackTypeOf(m_bytes[offset()]) == MsgpackType::String; }
 
-    bool readContainer(json::Value& container, ValueSpan* span) {
+    bool readContainer(json::Value& container, ValueSpan* span, Projection projection) {
         msgpack::Reader::StructForm form{};
         std::uint32_t count = 0;
         if (!m_reader.readStruct(form, count)) {
@@ -203,6 +205,9 @@ private:
         }
         const bool isMap = form == msgpack::Reader::StructForm::Map;
         container.type = isMap ? json::Type::Object : json::Type::Array;
+        if (isMap && selectsOneField(projection)) {
+            return readProjectedMembers(container, count, projection);
+        }
         // The scanner has found that many values in the input.
         container.children.resize(count);
         for (json::Value& child : container.children) {
@@ -211,11 +216,47 @@ private:
                 childSpan = &span->children.emplace_back();
                 childSpan->keyBegin = offset();
             }
-            if ((isMap && !readKey(child)) || !readValue(child, childSpan)) {
+            if ((isMap && !readKey(child)) ||
+                !readValue(child, childSpan, isMap ? Projection() : projection)) {
                 return false;
             }
         }
         return true;
+    }
+
+    bool readProjectedMembers(json::Value& object, std::uint32_t count, Projection projection) {
+        json::Value member;
+        for (std::uint32_t i = 0; i < count; ++i) {
+            if (!readKey(member)) {
+                return false;
+            }
+            const bool isValid = member.key == projection.front().text
+                                     ? readValue(object.children.emplace_back(member), nullptr,
+                                                 projection.subspan(1))
+                                     : skipValue();
+            if (!isValid) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Fails for the same values as readValue().
+    bool skipValue() {
+        if (!isAtContainer()) {
+            std::string_view text;
+            return isAtString() ? m_reader.readText(text) : m_reader.skip();
+        }
+        msgpack::Reader::StructForm form{};
+        std::uint32_t count = 0;
+        bool isValid = m_reader.readStruct(form, count);
+        for (std::uint32_t i = 0; isValid && i < count; ++i) {
+            if (form == msgpack::Reader::StructForm::Map && (isAtContainer() || !skipValue())) {
+                return false;
+            }
+            isValid = skipValue();
+        }
+        return isValid;
     }
 
     bool readKey(json::Value& member) {
@@ -232,7 +273,7 @@ private:
     bool readScalar(json::Value& value) {
         const std::size_t begin = offset();
         const std::uint8_t first = m_bytes[begin];
-        const bool isString = msgpackTypeOf(first) == MsgpackType::String;
+        const bool isString = isAtString();
         std::string_view text;
         if (!(isString ? m_reader.readText(text) : m_reader.skip())) {
             return false;
@@ -251,14 +292,14 @@ private:
     const PayloadForm m_form;
 };
 
-std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm form,
-                                          ValueSpan* span) {
+std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm form, ValueSpan* span,
+                                          Projection projection = {}) {
     const bool isContainerType = !bytes.empty() && isMsgpackContainer(msgpackTypeOf(bytes.front()));
     if (!isContainerType || bytes.size() > kMaxDecodedBytes || !isWholeMsgpackValue(bytes)) {
         return std::nullopt;
     }
     json::Value value;
-    if (!MsgpackConverter(bytes, form).readValue(value, span)) {
+    if (!MsgpackConverter(bytes, form).readValue(value, span, projection)) {
         return std::nullopt;
     }
     return value;
@@ -579,8 +620,9 @@ private:
 
 }  // namespace
 
-std::optional<json::Value> decodeMsgpack(base::BytesView bytes, PayloadForm form) {
-    return convertMsgpack(bytes, form, /*span=*/nullptr);
+std::optional<json::Value> decodeMsgpack(base::BytesView bytes, PayloadForm form,
+                                         Projection projection) {
+    return convertMsgpack(bytes, form, /*span=*/nullptr, projection);
 }
 
 std::optional<std::string> msgpackToJson(base::BytesView bytes) {

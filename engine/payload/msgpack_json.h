@@ -5,6 +5,7 @@
 
 #include "engine/payload/encoded_value.h"
 #include "engine/payload/notation.h"
+#include "engine/payload/projection.h"
 
 /// Converts between msgpack and a tree. Callable from any thread.
 namespace swimscope::payload {
@@ -17,7 +18,8 @@ namespace swimscope::payload {
 /// nested deeper than msgpack::kMaxMsgpackDepth or has a container as a map key. A top-level scalar
 /// is rejected too, because almost any single byte is one.
 std::optional<json::Value> decodeMsgpack(base::BytesView bytes,
-                                         PayloadForm form = PayloadForm::Outer);
+                                         PayloadForm form = PayloadForm::Outer,
+                                         Projection projection = {});
 /// Returns the outer form as compact text.
 std::optional<std::string> msgpackToJson(base::BytesView bytes);
 

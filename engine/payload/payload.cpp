@@ -8,6 +8,7 @@
 #include "engine/payload/gossip_keys.h"
 #include "engine/payload/json_document.h"
 #include "engine/payload/limits.h"
+#include "engine/payload/msgpack_json.h"
 #include "engine/payload/payload_tree.h"
 #include "engine/payload/protobuf_json.h"
 
@@ -40,9 +41,21 @@ constexpr Candidate kDetectionOrder[] = {
     {PayloadSource::Syntax::Text, true},    {PayloadSource::Syntax::Protobuf, true},
 };
 
+std::optional<json::Value> decodeBody(const PayloadCodec& codec, base::BytesView body,
+                                      PayloadForm form, Projection projection) {
+    switch (codec.format) {
+        case Format::Protobuf:
+            return decodeProtobuf(body, form, projection);
+        case Format::Msgpack:
+            return decodeMsgpack(body, form, projection);
+        default:
+            return codec.decode(body, form);
+    }
+}
+
 /// `bytes` must not be empty.
 std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::BytesView bytes,
-                                              PayloadForm form, WantedFields wanted = {}) {
+                                              PayloadForm form, Projection projection = {}) {
     const PayloadCodec& codec = findPayloadCodec(candidate.syntax);
     if (codec.format == Format::Text && candidate.hasTypeByte && bytes.size() <= kMinTextRun) {
         return std::nullopt;
@@ -52,9 +65,7 @@ std::optional<DecodedPayload> decodeCandidate(const Candidate& candidate, base::
         return std::nullopt;
     }
     const base::BytesView body = bytes.subspan(candidate.hasTypeByte ? 1 : 0);
-    std::optional<json::Value> value = codec.format == Format::Protobuf
-                                           ? decodeProtobuf(body, form, wanted)
-                                           : codec.decode(body, form);
+    std::optional<json::Value> value = decodeBody(codec, body, form, projection);
     if (!value) {
         return std::nullopt;
     }
@@ -205,7 +216,7 @@ base::Phrase nameDetectedFormat(const DecodedPayload& payload) {
 
 /// Returns a Binary payload if no assigned type fits.
 DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
-                                  const PayloadSchema& schema, WantedFields wanted = {}) {
+                                  const PayloadSchema& schema, Projection projection = {}) {
     DecodedPayload decoded;
     const auto tryType = [&](std::optional<std::uint8_t> typeByte) {
         const MessageType* type = schema.findAssignedType(typeByte);
@@ -213,7 +224,7 @@ DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
             return;
         }
         if (auto named =
-                decodeProtobuf(bytes.subspan(typeByte ? 1 : 0), form, *type, nullptr, wanted)) {
+                decodeProtobuf(bytes.subspan(typeByte ? 1 : 0), form, *type, nullptr, projection)) {
             decoded = {.format = Format::Protobuf,
                        .typeByte = typeByte,
                        .value = std::move(named->value),
@@ -232,32 +243,32 @@ DecodedPayload decodeAssignedType(base::BytesView bytes, PayloadForm form,
     return decoded;
 }
 
-DecodedPayload detectPayload(base::BytesView bytes, PayloadForm form, WantedFields wanted) {
+DecodedPayload detectPayload(base::BytesView bytes, PayloadForm form, Projection projection) {
     if (bytes.empty()) {
         return {Format::Text};
     }
     for (const Candidate& candidate : kDetectionOrder) {
         if (std::optional<DecodedPayload> decoded =
-                decodeCandidate(candidate, bytes, form, wanted)) {
+                decodeCandidate(candidate, bytes, form, projection)) {
             return *std::move(decoded);
         }
     }
     return {.isUntypedGob = isGobWithoutTypes(bytes) || isGobWithoutTypes(bytes.subspan(1))};
 }
 
-DecodedPayload decodeWantedFields(base::BytesView bytes, PayloadForm form,
-                                  const PayloadSchema& schema, WantedFields wanted) {
+DecodedPayload decodeProjected(base::BytesView bytes, PayloadForm form, const PayloadSchema& schema,
+                               Projection projection) {
     if (containsKeys(bytes)) {
         return {Format::Keys};
     }
     if (bytes.size() > kMaxDecodedBytes) {
         return {base::isPrintableUtf8(bytes) ? Format::Text : Format::Binary};
     }
-    DecodedPayload assigned = decodeAssignedType(bytes, form, schema, wanted);
+    DecodedPayload assigned = decodeAssignedType(bytes, form, schema, projection);
     if (assigned.type != nullptr) {
         return assigned;
     }
-    DecodedPayload detected = detectPayload(bytes, form, wanted);
+    DecodedPayload detected = detectPayload(bytes, form, projection);
     detected.unfitType = assigned.unfitType;
     return detected;
 }
@@ -271,12 +282,12 @@ base::Phrase DecodedPayload::describeFormat() const {
 }
 
 DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form, const PayloadSchema& schema) {
-    return decodeWantedFields(bytes, form, schema, {});
+    return decodeProjected(bytes, form, schema, {});
 }
 
 DecodedPayload decodePayloadAlong(base::BytesView bytes, const FieldPath& path,
                                   const PayloadSchema& schema) {
-    return decodeWantedFields(bytes, PayloadForm::Typed, schema, path.steps);
+    return decodeProjected(bytes, PayloadForm::Typed, schema, path.steps);
 }
 
 std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {

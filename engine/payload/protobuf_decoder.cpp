@@ -104,20 +104,21 @@ void convertToMap(json::Value& entries, PayloadForm form) {
     }
 }
 
-/// The one field of a message that is wanted.
-struct WantedField {
+/// The one field of a message that a projection selects.
+struct ProjectedField {
     /// 0 if the message has no such field.
     std::uint32_t number = 0;
-    WantedFields inner{};
+    Projection inner{};
 };
 
 /// Returns nullopt if all fields are needed.
-std::optional<WantedField> findWantedField(const MessageType& type, WantedFields wanted) {
-    if (!selectsOneField(wanted)) {
+std::optional<ProjectedField> findProjectedField(const MessageType& type, Projection projection) {
+    if (!selectsOneField(projection)) {
         return std::nullopt;
     }
-    const SchemaField* field = type.findField(wanted.front().text);
-    const std::uint32_t number = field != nullptr ? field->number : readFieldNumber(wanted.front());
+    const SchemaField* field = type.findField(projection.front().text);
+    const std::uint32_t number =
+        field != nullptr ? field->number : readFieldNumber(projection.front());
     field = type.findField(number);
     // A sibling selects the variant.
     if (field != nullptr && !field->variants.empty()) {
@@ -125,7 +126,7 @@ std::optional<WantedField> findWantedField(const MessageType& type, WantedFields
     }
     // The next step of a map is a key.
     const bool isMap = field != nullptr && field->isMap();
-    return WantedField{number, isMap ? WantedFields() : wanted.subspan(1)};
+    return ProjectedField{number, isMap ? Projection() : projection.subspan(1)};
 }
 
 /// Each function returns false if the type does not fit.
@@ -138,9 +139,9 @@ public:
 
     /// Unlike a nested message, a payload must have a known field.
     bool decodePayload(base::BytesView bytes, const MessageType& type, int depth, json::Value& out,
-                       WantedFields wanted = {}) {
+                       Projection projection = {}) {
         const std::size_t before = m_explained;
-        if (decodeMessage(bytes, type, depth, out, wanted) &&
+        if (decodeMessage(bytes, type, depth, out, projection) &&
             (bytes.empty() || m_explained > before)) {
             return true;
         }
@@ -150,13 +151,13 @@ public:
 
 private:
     bool decodeMessage(base::BytesView bytes, const MessageType& type, int depth, json::Value& out,
-                       WantedFields wanted) {
+                       Projection projection) {
         WireFields fields;
         if (depth > kMaxNamedDepth || !splitFields(bytes, kMaxFieldNumber, fields)) {
             return false;
         }
         out.type = json::Type::Object;
-        const std::optional<WantedField> only = findWantedField(type, wanted);
+        const std::optional<ProjectedField> only = findProjectedField(type, projection);
         out.children.reserve(only ? 0 : std::min(type.fields.size(), fields.size()));
         VariantSelector variants(fields);
         for (Repetitions rest = fields; !rest.empty();) {
@@ -188,7 +189,7 @@ private:
                 listBytesField(variants.nameRole(type, *field), first.content);
             }
             if (!addField(out, *variants.select(*field), values, depth,
-                          only ? only->inner : WantedFields())) {
+                          only ? only->inner : Projection())) {
                 return false;
             }
         }
@@ -206,7 +207,7 @@ private:
         return codec != nullptr && codec->wireType == wireType;
     }
 
-    /// Like addField(), for a field that is not wanted.
+    /// Like addField(), for a field outside the projection.
     bool checkField(const SchemaField& field, Repetitions values, int depth) {
         static const FieldPath::Step kNoField;
         const NumberCodec* codec = findNumberCodec(field.kind);
@@ -227,7 +228,7 @@ private:
     }
 
     bool addField(json::Value& out, const SchemaField& field, Repetitions values, int depth,
-                  WantedFields wanted) {
+                  Projection projection) {
         for (const WireField& value : values) {
             m_explained += value.size - value.content.size();
         }
@@ -239,7 +240,7 @@ private:
                 added.key = std::to_string(field.number);
             }
         } else if (field.kind == FieldKind::Message) {
-            return addMessages(out, field, values, depth, wanted);
+            return addMessages(out, field, values, depth, projection);
         } else if (field.kind == FieldKind::String) {
             addStrings(out, field, values);
         } else if (field.kind == FieldKind::Bytes) {
@@ -363,14 +364,14 @@ private:
     }
 
     bool addMessages(json::Value& out, const SchemaField& field, Repetitions values, int depth,
-                     WantedFields wanted) {
+                     Projection projection) {
         const auto convert = [&](const WireField& value, json::Value& message) {
             if (auto time = formatTimeMessage(*field.message, value.content, m_form)) {
                 m_explained += value.content.size();
                 message = *std::move(time);
                 return true;
             }
-            return decodeMessage(value.content, *field.message, depth + 1, message, wanted);
+            return decodeMessage(value.content, *field.message, depth + 1, message, projection);
         };
         if (!addValues(out, field, "", values, convert)) {
             return false;
@@ -437,22 +438,22 @@ constexpr FieldReading kFieldReadings[] = {
 }  // namespace
 
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes, PayloadForm form,
-                                          WantedFields wanted) {
+                                          Projection projection) {
     if (bytes.empty() || bytes.size() > kMaxDecodedBytes) {
         return std::nullopt;
     }
-    std::vector<json::Value> messages = guessMessages({&bytes, 1}, form, wanted);
+    std::vector<json::Value> messages = guessMessages({&bytes, 1}, form, projection);
     return messages.empty() ? std::nullopt : std::optional(std::move(messages.front()));
 }
 
 std::optional<NamedMessage> decodeProtobuf(base::BytesView bytes, PayloadForm form,
                                            const MessageType& type,
                                            std::vector<BytesField>* bytesFields,
-                                           WantedFields wanted) {
+                                           Projection projection) {
     NamedDecoder decoder(form, bytesFields);
     NamedMessage message;
     if (bytes.size() > kMaxDecodedBytes ||
-        !decoder.decodePayload(bytes, type, /*depth=*/0, message.value, wanted)) {
+        !decoder.decodePayload(bytes, type, /*depth=*/0, message.value, projection)) {
         return std::nullopt;
     }
     message.explainedBytes = decoder.explainedBytes();

@@ -28,11 +28,11 @@ struct GuessedType {
     FieldKind kind = FieldKind::Bytes;
     /// True if each value of a Message is a sequence of length-prefixed messages.
     bool isDelimited = false;
-    /// The wanted fields of a Message, sorted.
+    /// The projected fields of a Message, sorted.
     std::vector<GuessedType> fields{};
 };
 
-GuessedType guessFieldType(std::span<const WireField> values, int depth, WantedFields wanted);
+GuessedType guessFieldType(std::span<const WireField> values, int depth, Projection projection);
 
 bool splitDelimitedMessages(base::BytesView bytes, WireFields& fields) {
     while (!bytes.empty()) {
@@ -48,7 +48,7 @@ bool splitDelimitedMessages(base::BytesView bytes, WireFields& fields) {
 /// Returns nullopt unless the content of every value is a message, or that of every value is a
 /// sequence of messages.
 std::optional<GuessedType> guessMessageType(std::span<const WireField> values, int depth,
-                                            WantedFields wanted) {
+                                            Projection projection) {
     if (depth > kMaxGuessedDepth) {
         return std::nullopt;
     }
@@ -75,12 +75,11 @@ std::optional<GuessedType> guessMessageType(std::span<const WireField> values, i
             return std::nullopt;
         }
     }
-    WantedFields inner;
-    if (selectsOneField(wanted)) {
-        std::erase_if(fields, [number = readFieldNumber(wanted.front())](const WireField& field) {
-            return field.number != number;
-        });
-        inner = wanted.subspan(1);
+    Projection inner;
+    if (selectsOneField(projection)) {
+        std::erase_if(fields, [number = readFieldNumber(projection.front())](
+                                  const WireField& field) { return field.number != number; });
+        inner = projection.subspan(1);
     }
     if (!std::ranges::is_sorted(fields, {}, identifyField)) {
         std::ranges::sort(fields, {}, identifyField);
@@ -114,7 +113,7 @@ bool resemblesUnsigned(const WireField& value) {
     return static_cast<std::int64_t>(value.bits) < -(std::int64_t{1} << 48);
 }
 
-GuessedType guessContentType(std::span<const WireField> values, int depth, WantedFields wanted) {
+GuessedType guessContentType(std::span<const WireField> values, int depth, Projection projection) {
     const bool areText = std::ranges::all_of(
         values, [](const WireField& value) { return base::isPrintableUtf8(value.content); });
     // The tag of a string in field 1 is a line break, with which text rarely starts.
@@ -122,14 +121,14 @@ GuessedType guessContentType(std::span<const WireField> values, int depth, Wante
         return base::asText(value.content).starts_with('\n');
     });
     if (!areText || hasLineBreak) {
-        if (std::optional<GuessedType> message = guessMessageType(values, depth + 1, wanted)) {
+        if (std::optional<GuessedType> message = guessMessageType(values, depth + 1, projection)) {
             return *std::move(message);
         }
     }
     return {.kind = areText ? FieldKind::String : FieldKind::Bytes};
 }
 
-GuessedType guessFieldType(std::span<const WireField> values, int depth, WantedFields wanted) {
+GuessedType guessFieldType(std::span<const WireField> values, int depth, Projection projection) {
     GuessedType type;
     switch (values.front().wireType) {
         case WireType::Varint:
@@ -143,7 +142,7 @@ GuessedType guessFieldType(std::span<const WireField> values, int depth, WantedF
             type.kind = areFloats(values) ? FieldKind::Float : FieldKind::Fixed32;
             break;
         case WireType::LengthDelimited:
-            type = guessContentType(values, depth, wanted);
+            type = guessContentType(values, depth, projection);
             break;
     }
     type.field = identifyField(values.front());
@@ -234,13 +233,13 @@ std::uint32_t readFieldNumber(const FieldPath::Step& step) {
 }
 
 std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads, PayloadForm form,
-                                       WantedFields wanted) {
+                                       Projection projection) {
     WireFields values;
     for (const base::BytesView payload : payloads) {
         values.push_back({.content = payload});
     }
     std::vector<json::Value> messages;
-    if (const std::optional<GuessedType> type = guessMessageType(values, /*depth=*/0, wanted)) {
+    if (const std::optional<GuessedType> type = guessMessageType(values, /*depth=*/0, projection)) {
         for (const WireField& value : values) {
             messages.push_back(convertGuessedValue(value, *type, form));
         }

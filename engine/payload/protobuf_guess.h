@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/common/json/json.h"
-#include "engine/payload/field_path.h"
 #include "engine/payload/notation.h"
+#include "engine/payload/projection.h"
 #include "engine/payload/protobuf_wire.h"
 
 /// Decodes protobuf without a schema, in the notation of protobuf_json.h. A field gets one type
@@ -16,21 +16,13 @@
 /// encodes to the same bytes, so a wrong guess changes no data. Callable from any thread.
 namespace swimscope::payload {
 
-/// The rest of a FieldPath. A decoder may omit the fields that do not lie on it, unless it is
-/// empty.
-using WantedFields = std::span<const FieldPath::Step>;
-
-/// Returns true if the first step names one field. A selector can depend on any of them.
-inline bool selectsOneField(WantedFields wanted) {
-    return !wanted.empty() && wanted.front().selector.empty();
-}
 /// Returns 0 unless `step` is a number.
 std::uint32_t readFieldNumber(const FieldPath::Step& step);
 
 /// Returns one value for each of `payloads`, whose fields all get the same types. Returns nothing
 /// if one is malformed or has an implausible field number.
 std::vector<json::Value> guessMessages(std::span<const base::BytesView> payloads, PayloadForm form,
-                                       WantedFields wanted = {});
+                                       Projection projection = {});
 
 /// Adds the repetitions of one field with one wire type to `message`, under the key `name`.
 void addGuessedField(json::Value& message, std::string_view name,

@@ -38,7 +38,7 @@ namespace swimscope::payload {
 /// number.
 std::optional<json::Value> decodeProtobuf(base::BytesView bytes,
                                           PayloadForm form = PayloadForm::Outer,
-                                          WantedFields wanted = {});
+                                          Projection projection = {});
 
 /// The content of a bytes field.
 struct BytesField {
@@ -58,7 +58,7 @@ struct NamedMessage {
 std::optional<NamedMessage> decodeProtobuf(base::BytesView bytes, PayloadForm form,
                                            const MessageType& type,
                                            std::vector<BytesField>* bytesFields = nullptr,
-                                           WantedFields wanted = {});
+                                           Projection projection = {});
 
 /// Field names need `type`.
 EncodedValue encodeProtobuf(const json::Value& value, const MessageType* type = nullptr);

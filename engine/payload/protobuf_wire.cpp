@@ -7,7 +7,7 @@ namespace swimscope::payload {
 namespace {
 
 constexpr std::size_t kMaxVarintBytes = 10;
-constexpr std::size_t kUsualFieldCount = 16;
+constexpr std::size_t kUsualFieldCount = 24;
 
 std::size_t measureFixedWidth(WireType wireType) {
     return wireType == WireType::Fixed64 ? 8 : 4;
@@ -64,7 +64,9 @@ std::optional<base::BytesView> takeWithLength(base::BytesView& bytes) {
     return content;
 }
 
-bool splitFields(base::BytesView bytes, std::uint64_t maxNumber, WireFields& fields) {
+// Calls that return their results in memory would take half of the time.
+[[gnu::flatten]] bool splitFields(base::BytesView bytes, std::uint64_t maxNumber,
+                                  WireFields& fields) {
     if (fields.capacity() == 0) {
         fields.reserve(kUsualFieldCount);
     }
@@ -74,20 +76,19 @@ bool splitFields(base::BytesView bytes, std::uint64_t maxNumber, WireFields& fie
         if (tag >> 3 == 0 || tag >> 3 > maxNumber) {
             return false;
         }
-        WireField field{static_cast<std::uint32_t>(tag >> 3), static_cast<WireType>(tag & 7)};
-        if (field.wireType == WireType::LengthDelimited) {
-            const std::optional<base::BytesView> content = takeWithLength(bytes);
-            if (!content) {
-                return false;
-            }
-            field.content = *content;
-        } else if (const auto bits = takeWireNumber(bytes, field.wireType)) {
-            field.bits = *bits;
+        const auto wireType = static_cast<WireType>(tag & 7);
+        std::optional<base::BytesView> content = base::BytesView();
+        std::optional<std::uint64_t> bits = 0;
+        if (wireType == WireType::LengthDelimited) {
+            content = takeWithLength(bytes);
         } else {
+            bits = takeWireNumber(bytes, wireType);
+        }
+        if (!content || !bits) {
             return false;
         }
-        field.size = remaining - bytes.size();
-        fields.push_back(field);
+        fields.emplace_back(static_cast<std::uint32_t>(tag >> 3), wireType, *bits, *content,
+                            remaining - bytes.size());
     }
     return true;
 }

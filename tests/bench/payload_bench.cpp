@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <format>
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -101,14 +102,15 @@ void addBenchmarks(Syntax syntax, bool isNested) {
 /// Returns a State of sensor_schema.h. With three readings, it has about 200 bytes.
 base::Bytes makeSensorState(const std::string& format, std::int64_t count, int seed) {
     static const payload::SchemaRef kSchema = test::loadSensorSchema({"State"});
-    const bool isProtobuf = format == "protobuf";
+    static const std::map<std::string, std::string> kFillers{
+        {"json", R"("unit":"C")"},
+        {"msgpack", R"("unit":"C","host":"ip-10-12-200")"},
+        {"protobuf", R"("samples":[4,5],"counters":{"a":1},"host":"ip-10-12-200-31.eu")"}};
     std::string readings;
     for (std::int64_t i = 0; i < count; ++i) {
-        readings += std::format(
-            R"({}{{"room":"payment-service-{}","temp":{},"id":{}{}}})", i == 0 ? "" : ",", i,
-            (seed + i) % 100, seed * 7919 + i,
-            isProtobuf ? R"(,"samples":[4,5],"counters":{"a":1},"host":"ip-10-12-200-31.eu")"
-                       : R"(,"unit":"C")");
+        readings += std::format(R"({}{{"room":"payment-service-{}","temp":{},"id":{},{}}})",
+                                i == 0 ? "" : ",", i, (seed + i) % 100, seed * 7919 + i,
+                                kFillers.at(format));
     }
     return test::encodeNotation(std::format(R"({}({{"readings":[{}]}}))", format, readings),
                                 kSchema);

@@ -119,7 +119,9 @@ std::optional<payload::FieldValues> MessageMatcher::readField(const payload::Fie
     if (!isDecodable()) {
         return std::nullopt;
     }
-    if (!m_decoded || m_decoded->format == payload::DecodedPayload::Format::Protobuf) {
+    // These formats are decoded only along the previous path.
+    using enum payload::DecodedPayload::Format;
+    if (!m_decoded || m_decoded->format == Protobuf || m_decoded->format == Msgpack) {
         m_decoded = events::decodeMessageAlong(*m_message.payload, m_message.header->productId,
                                                path, {m_schema});
     }

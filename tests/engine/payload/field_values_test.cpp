@@ -76,6 +76,32 @@ TEST(FieldValues, DecodingAlongAPathChangesNoResult) {
     EXPECT_GT(values, 5000u);
 }
 
+TEST(FieldValues, DecodingMsgpackAlongAPathChangesNoResult) {
+    const base::Bytes valid = test::encodeNotation(
+        R"(msgpack({"readings": [{"room": "hall", "temp": -3, 7: [[{"a": 1.5}], null]},)"
+        R"( {"room": "attic", "temp": 4, "temp": 5, "body": bytes(json({"a": [1, 2]}))}], "n": true}))",
+        nullptr);
+    base::Random random(1);
+    std::size_t values = 0;
+    for (int round = 0; round < 3000; ++round) {
+        base::Bytes bytes = valid;
+        for (int changes = round % 3; changes > 0; --changes) {
+            bytes[random.nextBelow(bytes.size())] ^=
+                static_cast<std::uint8_t>(1 << random.nextBelow(8));
+        }
+        const DecodedPayload whole = decodePayload(bytes, PayloadForm::Typed);
+        for (const char* text : {"readings", "readings.temp", "readings.7.a", "readings.body.a",
+                                 "n", R"(readings[room="attic"].temp)", "other"}) {
+            const FieldPath path = FieldPath::parse(text).value();
+            const DecodedPayload part = decodePayloadAlong(bytes, path, {});
+            ASSERT_EQ(part.describeFormat(), whole.describeFormat()) << base::toHex(bytes);
+            ASSERT_EQ(readField(part, path), readField(whole, path)) << text << base::toHex(bytes);
+            values += readField(part, path).size();
+        }
+    }
+    EXPECT_GT(values, 10'000u);
+}
+
 TEST(ExactNumber, OrdersWithoutRounding) {
     const char* ascending[] = {
         "-1e400", "-9223372036854775808", "-9223372036854775807", "-0.5", "0", "1e-400",
