@@ -1,8 +1,6 @@
 #include "gui/models/logs/console_model.h"
 
-#include <QDeadlineTimer>
 #include <algorithm>
-#include <chrono>
 #include <ranges>
 #include <utility>
 
@@ -18,11 +16,8 @@ namespace swimscope::gui {
 namespace {
 
 constexpr double kMinClockStepSeconds = 1;
-/// A slice of a search ends after this many bytes of payloads, to which each line adds its own
-/// share. Unlike a time, this limit gives the same slices on every host.
-constexpr std::size_t kSearchSliceBytes = 256 << 10;
+/// The cost of searching a line, without its payload; see SlicedSearch::charge().
 constexpr std::size_t kSearchBytesPerLine = 100;
-constexpr std::chrono::milliseconds kSearchRepaintInterval{25};
 
 ConsoleModel::Group findConsoleGroup(const ConsoleRow& row) {
     if (!row.entry()) {
@@ -81,17 +76,9 @@ base::Endpoint findAddress(const diagnosis::ClusterStatus* status, const std::st
 
 }  // namespace
 
-ConsoleModel::ConsoleModel(QObject* parent) : KeyedModel(parent) {
-    m_searchTimer.setSingleShot(true);
-    connect(&m_searchTimer, &QTimer::timeout, this, [this] {
-        // A repaint takes longer than a slice that needs no decoding.
-        const QDeadlineTimer repaint(kSearchRepaintInterval);
-        do {
-            search();
-        } while (isSearching() && !repaint.hasExpired());
-        Q_EMIT searchProgressed();
-    });
-}
+ConsoleModel::ConsoleModel(QObject* parent)
+    : KeyedModel(parent),
+      m_search([this] { return searchSlice(); }, [this] { Q_EMIT searchProgressed(); }) {}
 
 int ConsoleModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
@@ -277,7 +264,7 @@ void ConsoleModel::apply(const std::vector<events::FeedRecord>& records) {
     if (history) {
         setHistory(*history);
     }
-    search();
+    m_search.resume();
     for (Line* line : updated) {
         updateRow(*line);
     }
@@ -503,35 +490,22 @@ void ConsoleModel::sort(int column, Qt::SortOrder order) {
     m_requestedOrder =
         isField ? Order{static_cast<std::size_t>(column - ConsoleRow::ColumnCount), order}
                 : Order();
-    search();
-}
-
-bool ConsoleModel::isSearching() const {
-    return m_searchTimer.isActive();
-}
-
-void ConsoleModel::finishSearch() {
-    while (isSearching()) {
-        search();
-    }
-    Q_EMIT searchProgressed();
+    m_search.resume();
 }
 
 void ConsoleModel::restartSearch() {
     for (Log* log : listLogs()) {
         log->searched = 0;
     }
-    search();
-    Q_EMIT searchProgressed();
+    m_search.start();
 }
 
-void ConsoleModel::search() {
+bool ConsoleModel::searchSlice() {
     const bool readsContent = !m_filter.isEmpty() || !m_paths.empty();
-    std::size_t bytes = 0;
     Lines shown;
     Lines hidden;
     for (Log* log : listLogs()) {
-        for (; log->searched < log->lines.size() && bytes < kSearchSliceBytes; ++log->searched) {
+        for (; log->searched < log->lines.size() && m_search.hasBudget(); ++log->searched) {
             Line& line = log->lines[log->searched];
             line.match = matchFilter(line.content);
             readCells(line);
@@ -540,23 +514,20 @@ void ConsoleModel::search() {
             }
             if (readsContent) {
                 const events::MessageRef message = line.content.message();
-                bytes += kSearchBytesPerLine + (message ? message->payload->size() : 0);
+                m_search.charge(kSearchBytesPerLine + (message ? message->payload->size() : 0));
             }
         }
     }
-    if (bytes >= kSearchSliceBytes) {
-        m_searchTimer.start();
-    } else {
-        m_searchTimer.stop();
-    }
+    const bool hasRemainingLines = !m_search.hasBudget();
     hideLines(std::move(hidden));
     showLines(std::move(shown));
-    if (!isSearching() && m_order != m_requestedOrder) {
+    if (!hasRemainingLines && m_order != m_requestedOrder) {
         rearrange([this] {
             m_order = m_requestedOrder;
             rebuildRows();
         });
     }
+    return hasRemainingLines;
 }
 
 int ConsoleModel::countUnsearchedMessages() const {

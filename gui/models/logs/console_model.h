@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <QTimer>
 #include <array>
 #include <deque>
 #include <map>
@@ -14,6 +13,7 @@
 #include "gui/models/common/shared_domain.h"
 #include "gui/models/connection/outgoing_message.h"
 #include "gui/models/logs/console_row.h"
+#include "gui/models/logs/sliced_search.h"
 #include "gui/models/payload/field_cell.h"
 
 namespace swimscope::gui {
@@ -22,9 +22,8 @@ namespace swimscope::gui {
 /// ConsoleRow. Messages, routine entries and other entries have separate limits, so a flood of one
 /// kind does not displace the others.
 ///
-/// The filter and the added columns decode payloads. A *search* therefore evaluates the lines in
-/// slices, between which the window stays responsive. Until it ends, a line that it has not reached
-/// keeps its earlier result. The first slice runs at once.
+/// The filter and the added columns decode payloads, so a SlicedSearch evaluates the lines. Until
+/// it ends, a line that it has not reached keeps its earlier result.
 class ConsoleModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -79,9 +78,9 @@ public:
     /// The added columns, which follow those of ConsoleRow.
     const std::vector<payload::FieldPath>& fieldColumns() const { return m_paths; }
     void setDecoding(payload::SchemaRef schema, std::vector<payload::FieldPath> columns);
-    bool isSearching() const;
+    bool isSearching() const { return m_search.isRunning(); }
     /// Blocks until the search has ended.
-    void finishSearch();
+    void finishSearch() { m_search.finish(); }
     /// Returns the number of messages that the filter hides because it cannot read their payloads.
     int countUnsearchedMessages() const;
     /// Only Routine is hidden by default. The other groups always show their warnings and errors.
@@ -106,7 +105,7 @@ Q_SIGNALS:
     void messagesChanged();
     /// Emitted for each new outgoing message, even a hidden one.
     void sentMessageAdded(swimscope::events::MessageId id);
-    /// Emitted after each slice of a search that the user has started.
+    /// Emitted when a search has started, progressed or ended.
     void searchProgressed();
 
 private:
@@ -162,8 +161,8 @@ private:
     std::array<Log*, 4> listLogs() { return {&m_history, &m_entries, &m_routine, &m_messages}; }
     void replaceColumns(std::vector<payload::FieldPath> columns);
     void restartSearch();
-    /// Evaluates one slice, and schedules the next one.
-    void search();
+    /// Returns true if lines remain.
+    bool searchSlice();
     bool isShown(const Line& line) const;
     bool isBefore(const Line* a, const Line* b) const;
     auto lineOrder() const {
@@ -200,7 +199,7 @@ private:
     /// The order of `m_rows`, and the one that applies after the search.
     Order m_order;
     Order m_requestedOrder;
-    QTimer m_searchTimer;
+    SlicedSearch m_search;
     Filter m_filter;
     std::set<Group> m_hiddenGroups{Routine};
     recording::TimeRange m_range{base::WallTime::min(), base::WallTime::max()};

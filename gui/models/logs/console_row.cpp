@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/monitor/events/payload_decoder.h"
+#include "engine/monitor/filter/fold_case.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/text_format.h"
 #include "gui/models/connection/outgoing_message.h"
@@ -196,8 +197,12 @@ bool ConsoleRow::matchesEntry(const FilterTerm& term) const {
     if (term.field) {
         return matchesAny(term, listEntryValues(*term.field));
     }
-    return matchesAny(term, {text(Node), text(Kind), text(Detail), text(Call)}) ||
-           matchesAny(term, listEntryValues(filter::SourceField));
+    if (m_searchText.empty()) {
+        const QStringList texts = QStringList{text(Node), text(Kind), text(Detail), text(Call)} +
+                                  listEntryValues(filter::SourceField);
+        m_searchText = filter::foldCase(texts.join(u'\n').toStdString());
+    }
+    return term.matchesFolded(m_searchText);
 }
 
 bool ConsoleRow::matchesTime(const FilterTerm& term) const {

@@ -34,11 +34,10 @@ constexpr int kRowPreviewChars = 60;
 constexpr int kSearchedPayloadChars = 2000;
 /// Maximum number of payload bytes of one packet that a search decodes.
 constexpr std::size_t kMaxSearchDecodedBytes = 4096;
-/// A slice of a search ends after it has built this many bytes of text, to which each new text and
-/// each tested packet add a share.
-constexpr std::size_t kSliceBytes = 512 << 10;
-constexpr std::size_t kBytesPerText = 200;
-constexpr std::size_t kBytesPerTest = 10;
+/// The costs of building the text of a packet, apart from its size, and of testing a term; see
+/// SlicedSearch::charge().
+constexpr std::size_t kBytesPerText = 100;
+constexpr std::size_t kBytesPerTest = 5;
 /// An ack follows its ping within the probe interval, so it is not searched further away.
 constexpr std::size_t kMaxCounterpartDistance = 10'000;
 
@@ -269,10 +268,8 @@ PacketLogModel::PacketLogModel(QObject* parent)
             {[this](int first, int last) { beginInsertRows({}, first, last); },
              [this] { endInsertRows(); },
              [this](int first, int last) { beginRemoveRows({}, first, last); },
-             [this] { endRemoveRows(); }}) {
-    m_searchTimer.setSingleShot(true);
-    connect(&m_searchTimer, &QTimer::timeout, this, &PacketLogModel::search);
-}
+             [this] { endRemoveRows(); }}),
+      m_search([this] { return searchSlice(); }, [this] { Q_EMIT stateChanged(); }) {}
 
 int PacketLogModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : m_log.rowCount();
@@ -565,7 +562,7 @@ bool PacketLogModel::matchesFreeText(const Row& row, const FilterTerm& term) {
         return term.matchesFolded(row.searchText);
     }
     std::string text = makeSearchText(row.summarized(), m_schema);
-    m_searchedBytes += kBytesPerText + text.size();
+    m_search.charge(kBytesPerText + text.size() / 2);
     const bool isMatch = term.matchesFolded(text);
     if (text.size() < row.logged.packet.memoryUsage()) {
         row.searchText = std::move(text);
@@ -581,7 +578,7 @@ bool PacketLogModel::isShown(const Row& row) {
         return false;
     }
     return m_filter.matches([&](const FilterTerm& term) {
-        m_searchedBytes += row.hasSummary ? kBytesPerTest : kBytesPerText / 2;
+        m_search.charge(row.hasSummary ? kBytesPerTest : kBytesPerText / 2);
         return term.field ? matchesPacketField(row.summarized(), term) : matchesFreeText(row, term);
     });
 }
@@ -594,22 +591,12 @@ void PacketLogModel::changeLog(const std::function<void()>& change) {
 
 void PacketLogModel::applyFilters() {
     m_log.setFilter([this](const Row& row) { return isShown(row); });
-    search();
+    m_search.start();
 }
 
-void PacketLogModel::search() {
-    m_searchedBytes = 0;
-    changeLog([this] { m_log.search([this] { return m_searchedBytes < kSliceBytes; }); });
-    if (isSearching()) {
-        m_searchTimer.start();
-    }
-    Q_EMIT stateChanged();
-}
-
-void PacketLogModel::finishSearch() {
-    while (isSearching()) {
-        search();
-    }
+bool PacketLogModel::searchSlice() {
+    changeLog([this] { m_log.search([this] { return m_search.hasBudget(); }); });
+    return m_log.isSearching();
 }
 
 ExportTable PacketLogModel::exportRows(const QList<int>& rows) const {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <QAbstractTableModel>
-#include <QTimer>
 #include <optional>
 #include <string>
 
@@ -15,6 +14,7 @@
 #include "gui/models/filter/filter.h"
 #include "gui/models/logs/filtered_log.h"
 #include "gui/models/logs/peer_names.h"
+#include "gui/models/logs/sliced_search.h"
 
 namespace swimscope::gui {
 
@@ -31,8 +31,8 @@ struct LoggedPacket {
 /// Bounded table of the captured packets, oldest first. The model also stores whether the capture
 /// is running, which SessionBridge passes to the session. A replay does not affect the model.
 ///
-/// A full table discards a quarter of its packets, and the old routine packets first. A filter is
-/// applied in slices, as in ConsoleModel.
+/// A full table discards a quarter of its packets, and the old routine packets first. A
+/// SlicedSearch applies the filter.
 class PacketLogModel final : public KeyedModel<QAbstractTableModel> {
     Q_OBJECT
 
@@ -113,7 +113,7 @@ public:
     FilterError setFilter(const QString& text);
     bool isSearching() const { return m_log.isSearching(); }
     /// Blocks until the filter has reached all packets.
-    void finishSearch();
+    void finishSearch() { m_search.finish(); }
     ExportTable exportRows(const QList<int>& rows) const;
 
 Q_SIGNALS:
@@ -156,8 +156,8 @@ private:
     bool matchesFreeText(const Row& row, const FilterTerm& term);
     void changeLog(const std::function<void()>& change);
     void applyFilters();
-    /// Evaluates one slice, and schedules the next one.
-    void search();
+    /// Returns true if packets remain.
+    bool searchSlice();
 
     FilteredLog<Row> m_log;
     Capture m_capture = Capture::NotRequested;
@@ -166,9 +166,7 @@ private:
     std::uint64_t m_droppedCount = 0;
     std::uint64_t m_lastAnnounced = 0;
     Filter m_filter;
-    QTimer m_searchTimer;
-    /// The work of the current slice; see kSliceBytes.
-    std::size_t m_searchedBytes = 0;
+    SlicedSearch m_search;
     payload::SchemaRef m_schema;
     std::optional<MessageScope> m_message;
     bool m_isJoinMode = false;
