@@ -42,6 +42,8 @@ constexpr int kMinExpandedLines = 3;
 constexpr int kInlineTextMargin = 5;
 constexpr int kInlineExtraHeight = 8;
 constexpr int kTypeByteWidth = 56;
+/// A larger payload is converted only when the user selects a view, and not after each edit.
+constexpr qsizetype kMaxCheckedViewBytes = 64 << 10;
 /// Unlike QFileSystemWatcher, polling also works for a replaced file and on a network share.
 constexpr std::chrono::milliseconds kPayloadFilePollInterval{500};
 
@@ -361,15 +363,15 @@ PayloadEditor::Content PayloadEditor::encodeInput(const Source& input) const {
     }
     const bool isTextView = input.syntax == Source::Syntax::Text;
     const bool canBeNotation = m_usesFieldNotation && (!isTextView || input.sample.empty());
-    const bool namesFormat = canBeNotation && payload::namesPayloadFormat(input.text);
     Source source = input;
-    if (namesFormat || (canBeNotation && isTextView)) {
+    if (canBeNotation && (isTextView || payload::namesPayloadFormat(input.text))) {
         const auto read = payload::readPayloadSource(input.text);
         if (!read) {
             content.error = translatePhrase(read.error().text);
             return content;
         }
-        if (namesFormat) {
+        // Each test parses the text again, and only a named format changes the syntax.
+        if (read->syntax != Source::Syntax::Text || payload::namesPayloadFormat(input.text)) {
             source = *read;
             source.sample = read->syntax == input.syntax ? input.sample : base::Bytes();
             content.namedSyntax = read->syntax;
@@ -561,7 +563,16 @@ void PayloadEditor::selectView(View view) {
     } else if (const auto source = findSource(view)) {
         const bool isEdited = source == m_content.source;
         showSource(isEdited ? *source : prepareSource(*source));
+    } else {
+        m_viewButtons[m_view]->setChecked(true);
+        setDisabledReason(*m_viewButtons[view], describeUnfitView(view));
     }
+}
+
+QString PayloadEditor::describeUnfitView(View view) {
+    return view == Text
+               ? tr("The payload is binary data")
+               : tr("JSON cannot represent this payload exactly. Clear the payload to enter JSON.");
 }
 
 std::optional<PayloadEditor::Source> PayloadEditor::findSource(View view) const {
@@ -595,13 +606,10 @@ QString PayloadEditor::checkView(View view) const {
     if (m_view == File && std::cmp_greater(m_content.bytes.size(), payload::kMaxDecodedBytes)) {
         return tr("The file is too large to edit");
     }
-    if (view == Hex || findSource(view)) {
+    if (view == Hex || m_content.bytes.size() > kMaxCheckedViewBytes) {
         return {};
     }
-    if (view == Text) {
-        return tr("The payload is binary data");
-    }
-    return tr("JSON cannot represent this payload exactly. Clear the payload to enter JSON.");
+    return findSource(view) ? QString() : describeUnfitView(view);
 }
 
 void PayloadEditor::showSource(const Source& source) {

@@ -150,6 +150,7 @@ private:
     std::optional<Source> findSource(View view) const;
     /// Returns why `view` cannot be selected, or an empty string if it can.
     QString checkView(View view) const;
+    static QString describeUnfitView(View view);
     void showSource(const Source& source);
     /// Updates everything except the text.
     void showEncoding(const Source& source);

@@ -384,6 +384,17 @@ private Q_SLOTS:
         m_editor->setPayload(QByteArray(40, '\xff'));
         QCOMPARE(m_editor->textEdit().blockCount(), 3);
     }
+
+    void largePayloadRefusesAnUnfitViewOnSelection() {
+        const QByteArray payload(100'000, '\xff');
+        m_editor->setPayload(payload);
+        for (const int view : {Text, Json}) {
+            button(view).click();
+            QVERIFY(button(Hex).isChecked());
+            QCOMPARE(bytes(), payload);
+        }
+        QVERIFY(!button(Json).isEnabled());
+    }
 };
 
 SWIMSCOPE_GUI_TEST(PayloadEditorTest)
