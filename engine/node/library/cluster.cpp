@@ -186,7 +186,7 @@ void Cluster::sendReliableToAddress(std::string_view address, Payload bytes, Com
 }
 
 void Cluster::sendBestEffort(std::string_view member, Payload bytes, Completion callback) {
-    m_impl->node().postCommand(
+    m_impl->node().postPacket(
         swim::SendBestEffort{std::string(member), base::toBytes(bytes.view())},
         m_impl->trackMessage(callback.release()));
 }
@@ -194,8 +194,8 @@ void Cluster::sendBestEffort(std::string_view member, Payload bytes, Completion 
 void Cluster::sendToAddress(std::string_view address, Payload bytes, Completion callback) {
     library::CompletionCallback done = m_impl->trackMessage(callback.release());
     if (const auto to = parseDestination(address)) {
-        m_impl->node().postCommand(swim::SendToAddress{*to, base::toBytes(bytes.view())},
-                                   std::move(done));
+        m_impl->node().postPacket(swim::SendToAddress{*to, base::toBytes(bytes.view())},
+                                  std::move(done));
     } else {
         done(library::makeFailure(to.error()));
     }

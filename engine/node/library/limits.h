@@ -48,5 +48,7 @@ inline constexpr std::chrono::seconds kShutdownTimeout{10};
 inline constexpr std::chrono::milliseconds kLastMessagePollInterval{10};
 /// Minimum interval between two notices about the same kind of peer problem.
 inline constexpr base::Duration kWarningInterval = std::chrono::seconds(10);
+/// Maximum number of UDP messages that are sent together. A probe can wait behind them.
+inline constexpr std::size_t kMaxBatchedPackets = 32;
 
 }  // namespace swimscope::library

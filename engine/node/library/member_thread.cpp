@@ -271,8 +271,28 @@ void MemberThread::broadcast(std::string name, base::Bytes bytes, CompletionCall
 
 void MemberThread::postCommand(swim::Command command, CompletionCallback done) {
     m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
+        // The RTT of a ping must not include the time of earlier packets.
+        flushPackets();
         submit(std::move(command), std::move(done));
     });
+}
+
+void MemberThread::postPacket(swim::Command command, CompletionCallback done) {
+    m_loop.post([this, command = std::move(command), done = std::move(done)]() mutable {
+        submitWithoutFlush(std::move(command), std::move(done));
+        ++m_batchedPackets;
+        if (m_batchedPackets == 1) {
+            // This handler follows those of the packets that are already queued.
+            m_loop.post([this] { flushPackets(); });
+        } else if (m_batchedPackets == kMaxBatchedPackets) {
+            flushPackets();
+        }
+    });
+}
+
+void MemberThread::flushPackets() {
+    m_batchedPackets = 0;
+    m_driver->flush();
 }
 
 void MemberThread::setMeta(std::string meta, CompletionCallback done) {
@@ -374,9 +394,13 @@ void MemberThread::scheduleRepeating(const std::shared_ptr<PeriodicWork>& period
 }
 
 void MemberThread::submit(swim::Command command, CompletionCallback done) {
+    submitWithoutFlush(std::move(command), std::move(done));
+    m_driver->flush();
+}
+
+void MemberThread::submitWithoutFlush(swim::Command command, CompletionCallback done) {
     m_callbacks.emplace(++m_lastId, std::move(done));
     m_node->submitCommand(m_loop.now(), m_lastId, std::move(command));
-    m_driver->flush();
 }
 
 void MemberThread::drain() {

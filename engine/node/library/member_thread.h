@@ -87,6 +87,9 @@ public:
     void send(std::vector<Recipient> recipients, base::BytesView payload);
     void broadcast(std::string name, base::Bytes bytes, CompletionCallback done);
     void postCommand(swim::Command command, CompletionCallback done);
+    /// Like postCommand(), for a UDP user message. Those of a burst are sent in batches, so that
+    /// their results wake the application only once.
+    void postPacket(swim::Command command, CompletionCallback done);
     void setMeta(std::string meta, CompletionCallback done);
     void setState(std::string state, CompletionCallback done);
     void setAckPayload(std::string payload, CompletionCallback done);
@@ -111,6 +114,8 @@ private:
 
     // The following methods run on the background thread.
     void submit(swim::Command command, CompletionCallback done);
+    void submitWithoutFlush(swim::Command command, CompletionCallback done);
+    void flushPackets();
     /// Applies `change` to each of `keys`, which is not empty, and stops at the first failure.
     void submitKeys(KeyChange change, std::vector<base::Bytes> keys,
                     const CompletionCallback& done);
@@ -138,6 +143,7 @@ private:
     std::unique_ptr<net::Driver> m_driver;
     std::map<swim::CommandId, CompletionCallback> m_callbacks;
     swim::CommandId m_lastId = 0;
+    std::size_t m_batchedPackets = 0;
     SendQueue m_sends;
     std::unique_ptr<Joiner> m_joiner;
     std::atomic<std::size_t> m_liveCount = 1;
