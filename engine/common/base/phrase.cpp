@@ -29,15 +29,6 @@ bool isValidTemplate(std::string text, std::size_t count) {
     return count <= 10 && found == (1U << count) - 1 && printable(text) == text;
 }
 
-/// Removes the hint that versions up to 0.6.0 stored in a template, which yields the current key.
-void removeStoredCliHint(std::string& text) {
-    const std::size_t start = text.find(" (CLI: ");
-    const std::size_t end = text.find(')', start);
-    if (end != std::string::npos) {
-        text.erase(start, end + 1 - start);
-    }
-}
-
 /// Adds the expanded size of `phrase` to `bytes`. Returns false as soon as a limit is exceeded.
 bool isWithinLimits(const Phrase& phrase, std::size_t depth, std::size_t& bytes) {
     if (phrase.empty()) {
@@ -114,8 +105,6 @@ Phrase::Phrase(const char* singular, const char* pluralForm, std::uint64_t count
 
 std::optional<Phrase> Phrase::restore(std::string singular, std::string key, std::uint64_t count,
                                       std::vector<Argument> arguments) {
-    removeStoredCliHint(singular);
-    removeStoredCliHint(key);
     const auto isPrintable = [](const Argument& each) { return printable(each.text) == each.text; };
     const bool hasValidTemplates =
         isValidTemplate(key, arguments.size()) &&

@@ -3,6 +3,7 @@
 #include "engine/common/base/redactor.h"
 #include "engine/monitor/events/journal_text.h"
 #include "engine/monitor/recording/codec/mapping.h"
+#include "engine/monitor/recording/codec/upgrades.h"
 
 namespace swimscope::recording::codec {
 
@@ -132,9 +133,7 @@ void map(Mapper& mapper, pb::MessageRecord& pb, events::MessageRef& message) {
     PB_REPEATED(addressees, addressees);
     PB_FIELD(is_pending, isPending);
     PB_FIELD(error, error);
-    if (pb.reach() == pb::MESSAGE_REACH_LOST_BROADCAST) {
-        pb.set_reach(pb::MESSAGE_REACH_SOME_NODES);
-    }
+    upgrade(pb);
     PB_FIELD(reach, reach);
     mapMessageEvidence(mapper, pb, value);
     message = std::move(record);

@@ -5,6 +5,7 @@
 #include "engine/monitor/diagnosis/product/product_list.h"
 #include "engine/monitor/diagnosis/thresholds.h"
 #include "engine/monitor/recording/codec/mapping.h"
+#include "engine/monitor/recording/codec/upgrades.h"
 
 namespace swimscope::recording::codec {
 
@@ -115,6 +116,8 @@ Reference convertPhrase(Mapper& mapper, Reference stored, base::Phrase& phrase, 
                           });
         });
     if (mapper.isDecoding() && mapper.isValid()) {
+        removeCliHint(fields.singular);
+        removeCliHint(fields.key);
         const auto restored =
             base::Phrase::restore(std::move(fields.singular), std::move(fields.key), fields.count,
                                   std::move(fields.arguments));
@@ -271,19 +274,6 @@ static void map(Mapper& mapper, pb::NodeTrait& pb, diagnosis::NodeTrait& value) 
     PB_FIELD(node_count, nodeCount);
 }
 
-/// Derives the flags that a finding of release 0.7.0 or earlier has only in its texts. The
-/// templates are those of the stored findings, so they must not follow a change of the wording.
-static void importFlagsFromTexts(diagnosis::Finding& finding) {
-    const std::string_view title = finding.text.key();
-    finding.isReportedByApi =
-        title == "No quorum in {0}: {1} reports no leader" ||
-        title == "Quorum not confirmed in {0}: the HTTP API reports no leader";
-    constexpr std::string_view kOutdated =
-        "Not current: this evidence is from before the connection was lost";
-    finding.isEvidenceOutdated =
-        !finding.evidence.empty() && finding.evidence.front().key() == kOutdated;
-}
-
 void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     if (value.unknownCode.empty()) {
         PB_FIELD(cause, cause);
@@ -307,9 +297,7 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
     PB_FIELD(id, id);
     PB_FIELD(fired_at, firedAt);
     PB_REPEATED_MESSAGE(traits, traits);
-    if (pb.state() == pb::FINDING_STATE_RECOVERING) {
-        pb.set_state(pb::FINDING_STATE_ACTIVE);
-    }
+    upgrade(pb);
     PB_FIELD(state, state);
     PB_FIELD(end_margin, endMargin);
     PB_FIELD(explained_by, explainedBy);
@@ -318,7 +306,7 @@ void map(Mapper& mapper, pb::Finding& pb, diagnosis::Finding& value) {
         PB_FIELD(is_reported_by_api, isReportedByApi);
         PB_FIELD(is_evidence_outdated, isEvidenceOutdated);
     } else {
-        importFlagsFromTexts(value);
+        deriveFlagsFromTexts(value);
     }
     mapper.require(value.endMargin >= base::Duration());
 }

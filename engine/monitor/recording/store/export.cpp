@@ -6,8 +6,6 @@
 #include "engine/monitor/recording/codec/payload_insertion.h"
 #include "engine/monitor/recording/codec/text_codec.h"
 #include "engine/monitor/recording/store/files.h"
-#include "engine/monitor/recording/store/journal_table.h"
-#include "engine/monitor/recording/store/leader_table.h"
 #include "engine/monitor/recording/store/limits.h"
 #include "engine/monitor/recording/store/schema.h"
 #include "engine/monitor/recording/store/segments.h"
@@ -85,8 +83,8 @@ void copySummary(Database& source, Database& target, TimeRange range) {
     copy("recording", "*", "", {});
     copy("periods", "id, " + clipped, overlaps, boundsAndEnd);
     copy("node_states", clipped + ", node, state", overlaps, boundsAndEnd);
-    if (hasLeaderTable(source)) {
-        ensureLeaderTable(target);
+    if (hasTable(source, OptionalTable::Leaders)) {
+        addTable(target, OptionalTable::Leaders);
         copy("leaders", clipped + ", site, leader, is_outage", overlaps, boundsAndEnd);
     }
     copy("findings",
@@ -134,8 +132,8 @@ void copyRange(Database& source, Database& target, TimeRange range,
             addPayloads(source, target, segments[i].id, payloads);
         }
     }
-    if (hasJournalTable(source)) {
-        ensureJournalTable(target);
+    if (hasTable(source, OptionalTable::Journal)) {
+        addTable(target, OptionalTable::Journal);
         copyRows(source, target, "journal",
                  "SELECT * FROM journal WHERE segment_id BETWEEN ? AND ?",
                  {segments.front().id, segments.back().id});

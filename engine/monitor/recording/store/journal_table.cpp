@@ -3,13 +3,12 @@
 #include <algorithm>
 
 #include "engine/monitor/recording/codec/segment_codec.h"
+#include "engine/monitor/recording/store/schema.h"
 
 namespace swimscope::recording::storage {
 
 namespace {
 
-constexpr const char* kJournalTable =
-    "CREATE TABLE journal (id INTEGER PRIMARY KEY, segment_id INTEGER, from_ms INTEGER, data BLOB)";
 constexpr std::size_t kMaxEntriesPerRow = 1000;
 /// Limit on the decoded size of the rows of one query.
 constexpr std::uint64_t kMaxJournalExpansion = 64'000'000;
@@ -39,17 +38,6 @@ std::vector<events::JournalEntry> decodeJournalRow(base::BytesView bytes,
 
 }  // namespace
 
-bool hasJournalTable(Database& database) {
-    return database.queryInteger("SELECT count(*) FROM sqlite_schema WHERE sql = ?",
-                                 {kJournalTable}) > 0;
-}
-
-void ensureJournalTable(Database& database) {
-    if (!hasJournalTable(database)) {
-        database.run(kJournalTable);
-    }
-}
-
 void insertJournalRows(Batch& batch, std::int64_t segmentId,
                        std::vector<events::JournalEntry> entries) {
     for (std::size_t first = 0; first < entries.size(); first += kMaxEntriesPerRow) {
@@ -78,7 +66,7 @@ events::JournalHistory queryJournal(Database& database, base::WallTime end,
         std::erase_if(decoded, [end](const auto& entry) { return entry.time >= end; });
         std::move(decoded.rbegin(), decoded.rend(), std::back_inserter(*entries));
     };
-    if (hasJournalTable(database)) {
+    if (hasTable(database, OptionalTable::Journal)) {
         database.run(
             "SELECT data FROM journal WHERE from_ms < ? AND segment_id < ? ORDER BY id DESC LIMIT "
             "?",

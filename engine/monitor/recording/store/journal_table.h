@@ -9,11 +9,9 @@
 namespace swimscope::recording::storage {
 
 // The table `journal` repeats the journal entries of the segments, so that a reader gets the
-// earlier entries without decoding those segments. A row has the entries of one commit. Files of
-// version 0.5.0 lack the table. Errors are left in the Database.
+// earlier entries without decoding those segments. A row has the entries of one commit. The table
+// is optional. Errors are left in the Database.
 
-void ensureJournalTable(Database& database);
-bool hasJournalTable(Database& database);
 /// Adds the statements that store `entries`, which belong to the segment `segmentId`.
 void insertJournalRows(Batch& batch, std::int64_t segmentId,
                        std::vector<events::JournalEntry> entries);

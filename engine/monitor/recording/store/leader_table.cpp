@@ -8,10 +8,6 @@ namespace swimscope::recording::storage {
 
 namespace {
 
-constexpr const char* kLeaderTable =
-    "CREATE TABLE leaders (from_ms INTEGER, until_ms INTEGER, site TEXT, leader TEXT, "
-    "is_outage INTEGER)";
-
 /// Returns how long ago `leader`, which the series no longer names, last showed that it leads.
 base::Duration measureEvidenceAge(const diagnosis::ClusterStatus& status,
                                   const std::string& leader) {
@@ -30,17 +26,6 @@ base::Duration measureEvidenceAge(const diagnosis::ClusterStatus& status,
 }
 
 }  // namespace
-
-bool hasLeaderTable(Database& database) {
-    return database.queryInteger("SELECT count(*) FROM sqlite_schema WHERE sql = ?",
-                                 {kLeaderTable}) > 0;
-}
-
-void ensureLeaderTable(Database& database) {
-    if (!hasLeaderTable(database)) {
-        database.run(kLeaderTable);
-    }
-}
 
 void LeaderSummarizer::update(base::WallTime now, const diagnosis::ClusterStatus& status) {
     // Of several unrelated sites with one name, only the first has a lane.

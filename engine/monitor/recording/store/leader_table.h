@@ -6,15 +6,11 @@
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/monitor/recording/store/database.h"
 
-/// The table `leaders`, which a recording of version 0.6.0 or earlier lacks.
 namespace swimscope::recording::storage {
 
-bool hasLeaderTable(Database& database);
-void ensureLeaderTable(Database& database);
-
-/// Writes the table. A row is one value of a diagnosis::RaftSummary. The current rows are left
-/// open. The row of a name ends with its evidence: at the previous query, or at the last response
-/// of a leader that has failed. No row covers the time until the next value.
+/// Writes the table `leaders`. A row is one value of a diagnosis::RaftSummary. The current rows are
+/// left open. The row of a name ends with its evidence: at the previous query, or at the last
+/// response of a leader that has failed. No row covers the time until the next value.
 class LeaderSummarizer {
 public:
     /// `batch` must outlive the summarizer.

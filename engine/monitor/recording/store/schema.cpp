@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "engine/common/base/output_file.h"
 #include "engine/monitor/recording/store/files.h"
@@ -42,13 +43,31 @@ constexpr std::array kSchema = {
     "CREATE TABLE node_rtt (from_ms INTEGER, node_id INTEGER, until_ms INTEGER, answered INTEGER, "
     "lost INTEGER, p50_us INTEGER, p99_us INTEGER, PRIMARY KEY (from_ms, node_id)) WITHOUT ROWID",
 };
-/// An export lacks this table, so checkSchema() does not require it.
-constexpr const char* kConnectionTable =
-    "CREATE TABLE connection (id INTEGER PRIMARY KEY, profile TEXT, requires_encryption INTEGER)";
 
-bool hasConnectionTable(Database& database) {
-    return database.queryInteger("SELECT count(*) FROM sqlite_schema WHERE sql = ?",
-                                 {kConnectionTable}) > 0;
+struct OptionalTableDefinition {
+    const char* name;
+    const char* sql;
+};
+/// In the order of OptionalTable. Any change requires a new kSchemaVersion too.
+constexpr OptionalTableDefinition kOptionalTables[] = {
+    {"connection",
+     "CREATE TABLE connection (id INTEGER PRIMARY KEY, profile TEXT, requires_encryption INTEGER)"},
+    {"journal",
+     "CREATE TABLE journal (id INTEGER PRIMARY KEY, segment_id INTEGER, from_ms INTEGER, data "
+     "BLOB)"},
+    {"leaders",
+     "CREATE TABLE leaders (from_ms INTEGER, until_ms INTEGER, site TEXT, leader TEXT, "
+     "is_outage INTEGER)"},
+};
+
+bool hasDefinition(Database& database, const char* sql) {
+    return database.queryInteger("SELECT count(*) FROM sqlite_schema WHERE sql = ?", {sql}) > 0;
+}
+
+void addDefinition(Database& database, const char* sql) {
+    if (!hasDefinition(database, sql)) {
+        database.run(sql);
+    }
 }
 
 }  // namespace
@@ -77,22 +96,36 @@ void checkSchema(Database& database) {
     // An exact match rules out views, virtual tables and generated columns. Objects that a user has
     // added are ignored.
     std::set<std::string> missing(kSchema.begin(), kSchema.end());
-    database.run("SELECT sql FROM sqlite_schema", {},
-                 [&](const Row& row) { missing.erase(row.text(0)); });
+    database.run("SELECT sql, lower(name) FROM sqlite_schema", {}, [&](const Row& row) {
+        missing.erase(row.text(0));
+        for (const OptionalTableDefinition& table : kOptionalTables) {
+            if (row.text(1) == table.name && row.text(0) != table.sql) {
+                database.failAsDamaged();
+            }
+        }
+    });
     if (version != kSchemaVersion || !missing.empty()) {
         database.failAsDamaged();
     }
 }
 
-void ensureConnectionTable(Database& database) {
-    if (!hasConnectionTable(database)) {
-        database.run(kConnectionTable);
+bool hasTable(Database& database, OptionalTable table) {
+    return hasDefinition(database, kOptionalTables[std::to_underlying(table)].sql);
+}
+
+void addTable(Database& database, OptionalTable table) {
+    addDefinition(database, kOptionalTables[std::to_underlying(table)].sql);
+}
+
+void upgradeSchema(Database& database) {
+    for (const OptionalTableDefinition& table : kOptionalTables) {
+        addDefinition(database, table.sql);
     }
 }
 
 StoredConnection queryConnection(Database& database) {
     StoredConnection connection;
-    if (hasConnectionTable(database)) {
+    if (hasTable(database, OptionalTable::Connection)) {
         database.run("SELECT profile, requires_encryption FROM connection LIMIT 1", {},
                      [&](const Row& row) {
                          connection.profileId = row.text(0);

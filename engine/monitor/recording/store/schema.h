@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 
 #include "engine/common/base/bytes.h"
@@ -13,8 +14,16 @@ namespace swimscope::recording::storage {
 void createSchema(Database& database);
 /// Fails unless the database is a recording with a supported format and unmodified tables.
 void checkSchema(Database& database);
-/// Adds the table `connection`, which only a database that a session has written contains.
-void ensureConnectionTable(Database& database);
+
+/// The tables that a recording can lack. An export has no Connection, and the others were added
+/// without a new version of the schema.
+enum class OptionalTable : std::uint8_t { Connection, Journal, Leaders };
+bool hasTable(Database& database, OptionalTable table);
+/// Does nothing if the table exists.
+void addTable(Database& database, OptionalTable table);
+/// Brings a database that has passed checkSchema() to the form that a session writes.
+void upgradeSchema(Database& database);
+
 StoredConnection queryConnection(Database& database);
 
 /// Returns the first and last recorded instant, or nullopt if nothing has been recorded.

@@ -171,9 +171,7 @@ base::Status StoreWriter::Impl::open(const std::string& location, const std::str
         if (isNew) {
             storage::createSchema(*database);
         }
-        storage::ensureConnectionTable(*database);
-        storage::ensureJournalTable(*database);
-        storage::ensureLeaderTable(*database);
+        storage::upgradeSchema(*database);
         database->run("INSERT OR REPLACE INTO recording VALUES (1, ?, ?)",
                       {clusterName, SWIMSCOPE_VERSION});
         latest = storage::queryExtent(*database).value_or(TimeRange{}).until;

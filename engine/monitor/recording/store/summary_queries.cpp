@@ -7,7 +7,6 @@
 #include "engine/monitor/diagnosis/input/saved_member.h"
 #include "engine/monitor/diagnosis/limits.h"
 #include "engine/monitor/recording/codec/text_codec.h"
-#include "engine/monitor/recording/store/leader_table.h"
 #include "engine/monitor/recording/store/rtt_summarizer.h"
 #include "engine/monitor/recording/store/schema.h"
 
@@ -127,7 +126,7 @@ void queryLanes(Database& database, TimeRange range, Summary& summary) {
 }
 
 void queryLeaders(Database& database, TimeRange range, Summary& summary) {
-    if (!hasLeaderTable(database)) {
+    if (!hasTable(database, OptionalTable::Leaders)) {
         return;
     }
     std::map<std::string, std::vector<LeaderInterval>> lanes;

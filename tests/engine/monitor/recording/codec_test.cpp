@@ -629,6 +629,11 @@ TEST(TextCodec, ReadsARecoveringFindingAsActive) {
     EXPECT_EQ(decodeFinding(bytes).value().state, diagnosis::FindingState::Active);
 }
 
+TEST(TextCodec, RemovesTheCliHintOfAStoredText) {
+    const auto stored = base::Phrase::restore("", "Set the label (CLI: --label). Retry.", 0, {});
+    EXPECT_STREQ(decodePhrase(encodePhrase(stored.value())).value().key(), "Set the label. Retry.");
+}
+
 TEST(TextCodec, FlattensAPhraseThatIsNestedTooDeeply) {
     const base::Phrase list = base::formatList(std::vector<std::string>(100, "node"), 100);
     const auto decoded = decodePhrase(encodePhrase(list));

@@ -350,6 +350,25 @@ TEST_F(Store, RefusesAViewInPlaceOfATable) {
     expectRefused(kDamaged);
 }
 
+TEST_F(Store, RefusesAModifiedOptionalTable) {
+    for (const std::string table : {"connection", "journal", "leaders"}) {
+        fs::remove(path);
+        recordSample();
+        runSql(path, ("ALTER TABLE " + table + " ADD COLUMN note").c_str());
+        expectRefused(kDamaged);
+    }
+}
+
+TEST_F(Store, ReadsAndUpgradesAFileWithoutOptionalTables) {
+    recordSample();
+    runSql(path, "DROP TABLE connection; DROP TABLE journal; DROP TABLE leaders");
+    EXPECT_EQ(readAll().events.size(), 1U);
+    startSession(20s);
+    commit(21s);
+    EXPECT_EQ(readAll().events.size(), 1U);
+    runSql(path, "SELECT * FROM connection, journal, leaders");
+}
+
 TEST_F(Store, DoesNotRunTriggers) {
     recordSample();
     runSql(path, "CREATE TRIGGER t AFTER INSERT ON segments BEGIN DELETE FROM events; END");

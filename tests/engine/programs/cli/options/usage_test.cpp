@@ -140,12 +140,6 @@ TEST_F(CommandUsage, EngineTextsNameOnlyTheSettingsOfTheCommand) {
     EXPECT_THAT(key.english(), testing::StartsWith("Set the gossip key with \"key_file\""));
 }
 
-TEST_F(CommandUsage, RecordedTextsLoseTheirCliHint) {
-    const auto text = base::Phrase::restore("", "Set the label (CLI: --label). Retry.", 0, {});
-    ASSERT_TRUE(text);
-    EXPECT_STREQ(text->key(), "Set the label. Retry.");
-}
-
 TEST_F(CommandUsage, EachRiskHasItsOwnLine) {
     const base::Phrase first = base::phrase("{0} {1}", base::phrase("A. B."), base::phrase("C."));
     EXPECT_EQ(formatSentenceLines(base::phrase("{0} {1}", first, base::phrase("D."))),
