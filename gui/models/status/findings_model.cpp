@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/monitor/diagnosis/findings/refinement.h"
 #include "engine/monitor/diagnosis/status/formatting.h"
 #include "engine/monitor/recording/timeline/wall_time_scale.h"
 #include "gui/models/common/engine_text.h"
@@ -49,8 +50,9 @@ std::vector<const FindingSpan*> listSummarizedSpans(const RecordedIncident& inci
         return {incident.lead};
     }
     std::vector<const FindingSpan*> spans = incident.spans;
-    std::erase_if(spans, [&incident](const FindingSpan* span) {
-        return span->finding.cause != incident.lead->finding.cause;
+    std::erase_if(spans, [lead = incident.lead->finding.cause](const FindingSpan* span) {
+        const diagnosis::CauseCode cause = span->finding.cause;
+        return cause != lead && !(diagnosis::isSilence(cause) && diagnosis::isSilence(lead));
     });
     return spans;
 }

@@ -5,6 +5,7 @@
 
 #include "engine/monitor/diagnosis/evidence/node_traits.h"
 #include "engine/monitor/diagnosis/findings/node_label.h"
+#include "engine/monitor/diagnosis/findings/refinement.h"
 #include "engine/monitor/diagnosis/rules/registry.h"
 #include "engine/monitor/diagnosis/status/finding_subject.h"
 
@@ -79,6 +80,41 @@ std::optional<base::Duration> findTypicalDuration(const std::vector<const Findin
                                                     durations[count / 2] / 2);
 }
 
+bool isSeparatedByRecovery(const Finding& earlier, const Finding& later) {
+    // The times of a history are untrusted, so a sum of durations could overflow.
+    const double end = base::toSeconds(earlier.until.value_or(later.since).time_since_epoch()) +
+                       base::toSeconds(earlier.endMargin);
+    return end <
+           base::toSeconds(later.since.time_since_epoch()) - base::toSeconds(later.startMargin);
+}
+
+/// Describes a node that was down and, with a recovery in between, also hung. While the incident is
+/// active, the lead describes the present.
+Phrase describeMixedSilences(const Incident& incident) {
+    const Finding& lead = *incident.lead;
+    if (incident.isActive() || !isSilence(lead.cause) || !isAboutOneFaultyNode(lead)) {
+        return {};
+    }
+    std::set<CauseCode> causes;
+    std::size_t periods = 0;
+    const Finding* previous = nullptr;
+    for (const Finding* finding : incident.findings) {
+        if (!isSilence(finding->cause) || finding->nodes != lead.nodes) {
+            continue;
+        }
+        causes.insert(finding->cause);
+        if (previous == nullptr || isSeparatedByRecovery(*previous, *finding)) {
+            ++periods;
+        }
+        if (previous == nullptr || previous->until < finding->until) {
+            previous = finding;
+        }
+    }
+    return causes.size() > 1 && periods > 1
+               ? phrase("{0} stopped responding at least {1} times", labelCulprit(lead), periods)
+               : Phrase();
+}
+
 /// Describes a repetition of the lead's condition.
 Phrase describeRepetition(const Incident& incident) {
     const Finding& lead = *incident.lead;
@@ -150,7 +186,7 @@ Phrase formatHeading(const Incident& incident, const std::vector<const Finding*>
             return phrase("{0} down at least {1} times", labelCulprit(*incident.lead), periods);
         }
     }
-    for (const auto describe : {describeSharedCause, describeRepetition}) {
+    for (const auto describe : {describeSharedCause, describeMixedSilences, describeRepetition}) {
         if (Phrase heading = describe(incident); !heading.empty()) {
             return heading;
         }

@@ -14,11 +14,6 @@ bool isDegradedPath(CauseCode cause) {
            cause == CauseCode::SlowNode;
 }
 
-/// Returns true for the causes of a node that does not respond at all.
-bool isSilence(CauseCode cause) {
-    return cause == CauseCode::Dead || cause == CauseCode::Hung;
-}
-
 /// Returns true if a node that was reported with the cause `silence` can turn out to have `later`.
 bool canRefineSilence(CauseCode later, CauseCode silence) {
     if (!isSilence(silence) || later == silence) {
@@ -76,6 +71,10 @@ bool refinesSymptom(const Finding& later, const Finding& symptom, bool isSymptom
 }
 
 }  // namespace
+
+bool isSilence(CauseCode cause) {
+    return cause == CauseCode::Dead || cause == CauseCode::Hung;
+}
 
 bool isMeasuredFault(CauseCode cause) {
     using enum CauseCode::Builtin;

@@ -8,6 +8,9 @@
 /// FindingTracker gives the refinement the earlier start, and groupIncidents() joins the two.
 namespace swimscope::diagnosis {
 
+/// Returns true for the causes of a node that does not respond at all.
+bool isSilence(CauseCode cause);
+
 /// Returns true for the faults that only a series of probes confirms, such as packet loss. Until
 /// then, they appear as a symptom or as a dead or hung node.
 bool isMeasuredFault(CauseCode cause);

@@ -159,6 +159,17 @@ TEST_F(Incidents, RestartOfAHungNodeDoesNotRenameTheIncident) {
     EXPECT_EQ(headings(), Texts{"hung"});
 }
 
+TEST_F(Incidents, CrashAndLaterHangAreBothCounted) {
+    add(CauseCode::Dead, {"a"}, 0s, 40s);
+    Finding& hang = add(CauseCode::Hung, {"a"}, 50s);
+    EXPECT_EQ(headings(), Texts{"hung"});
+    hang.state = FindingState::Resolved;
+    hang.until = base::Instant(70s);
+    EXPECT_EQ(headings(), Texts{"a stopped responding at least 2 times"});
+    hang.startMargin = 10s;
+    EXPECT_EQ(headings(), Texts{"dead"}) << "no recovery was observed";
+}
+
 TEST_F(Incidents, CrashOfALossyNodeIsAnotherIncident) {
     add(CauseCode::PacketLoss, {"a"}, 0s, 300s);
     add(CauseCode::Dead, {"a"}, 300s, 340s);
