@@ -11485,6 +11485,10 @@ Right-click a field of a payload to filter by it, add a column or plot it.</sour
             <comment>round-trip time</comment>
             <translation>%1 (TCP)</translation>
         </message>
+        <message>
+            <source>hung</source>
+            <translation>挂起</translation>
+        </message>
     </context>
     <context>
         <name>NodeTableView</name>
@@ -13873,6 +13877,14 @@ Samples: %4 (latest %5 ago)</source>
         <message>
             <source>Marked dead since %1, and no longer listed. The node may still be running, for example behind a partition.</source>
             <translation>自 %1 起被标记为失效，且已不在成员列表中。该节点可能仍在运行，例如位于网络分区的另一侧。</translation>
+        </message>
+        <message>
+            <source>Hung.</source>
+            <translation>节点挂起。</translation>
+        </message>
+        <message>
+            <source>Marked dead since %1. The node accepts TCP connections, but does not respond.</source>
+            <translation>自 %1 起被标记为失效。该节点接受 TCP 连接，但不响应。</translation>
         </message>
     </context>
     <context>
@@ -17004,6 +17016,10 @@ links down</source>
         <message>
             <source>The broadcast queue and the internal state are shown only live in Join mode. They are not recorded.</source>
             <translation>广播队列和内部状态仅在加入模式下实时显示，不会被记录。</translation>
+        </message>
+        <message>
+            <source>The health score and the broadcast queue are shown only while the local node runs.</source>
+            <translation>本地健康系数和广播队列仅在本地节点运行时显示。</translation>
         </message>
     </context>
     <context>

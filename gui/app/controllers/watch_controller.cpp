@@ -48,6 +48,10 @@ void WatchController::update() {
 }
 
 QString WatchController::noSampleReason() const {
+    if (m_bridge.status().hasLocalFault()) {
+        return tr(
+            "The health score and the broadcast queue are shown only while the local node runs.");
+    }
     const bool isLive = m_bridge.isRunning() && !m_bridge.status().isObserving() &&
                         m_bridge.status().commandBlockReason().isEmpty();
     return reasonIf(!isLive, tr("The broadcast queue and the internal state are shown only live "

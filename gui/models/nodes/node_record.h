@@ -102,6 +102,8 @@ struct NodeRecord {
     diagnosis::Severity findingSeverity = diagnosis::Severity::Info;
     /// True if one of those findings is an alarm that the user has not acknowledged.
     bool hasUnacknowledgedAlarm = false;
+    /// True if one of those findings has the cause Hung.
+    bool isHung = false;
     /// Name of the node's Kubernetes pod, or an empty string.
     QString pod;
     /// Unset for a server of a datacenter or region that has no known leader.

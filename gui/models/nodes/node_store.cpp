@@ -97,7 +97,7 @@ void NodeStore::apply(const events::FeedRecord& report) {
     } else if (const auto* start = report.asChangeOf(events::SessionUpdate::Part::Start)) {
         setLocalName(start->started->name);
     } else if (const auto* state = report.asChangeOf(events::SessionUpdate::Part::Connection)) {
-        m_isRefused = state->connection.kind == events::ConnectionState::Kind::Refused;
+        m_connectionKind = state->connection.kind;
         m_isObservingWithPings = state->connection.mode == events::AccessMode::Observe;
         if (const std::optional<int> index = indexOfLocalName()) {
             mutableAt(*index).isLocal = isLocalNode(at(*index));
@@ -224,7 +224,10 @@ void NodeStore::applyStatus(const events::StatusUpdate& event) {
         return check.kind == Check::Kind::Udp && check.state == Check::State::NotChecked;
     });
     const bool pingsOverTcp = m_status->isUdpWithheld && m_isObservingWithPings;
-    if (isUdpUnchecked && !pingsOverTcp) {
+    // In Join mode, the routine pings are the probes of the local node.
+    const bool hasLocalFault = m_connectionKind == events::ConnectionState::Kind::Crashed ||
+                               m_connectionKind == events::ConnectionState::Kind::Frozen;
+    if (hasLocalFault || (isUdpUnchecked && !pingsOverTcp)) {
         markRttsAsOld();
     }
     updateConnectionLoss();
@@ -326,6 +329,7 @@ void NodeStore::updateConnectionLoss() {
 void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
     std::map<std::string_view, diagnosis::Severity> severities;
     std::set<std::string_view> unacknowledged;
+    std::set<std::string_view> hung;
     if (before != nullptr) {
         for (const diagnosis::Finding& finding : before->findings) {
             for (const std::string& name : finding.nodes) {
@@ -343,6 +347,9 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
             if (finding.isAlarm() && !finding.isAcknowledged) {
                 unacknowledged.insert(name);
             }
+            if (finding.cause == diagnosis::CauseCode::Hung) {
+                hung.insert(name);
+            }
         }
     }
     for (const auto& [name, severity] : severities) {
@@ -352,6 +359,9 @@ void NodeStore::updateFindingMarks(const diagnosis::ClusterStatus* before) {
         }
         if (record->findingSeverity != severity) {
             findForUpdate(name)->findingSeverity = severity;
+        }
+        if (record->isHung != hung.contains(name)) {
+            findForUpdate(name)->isHung = hung.contains(name);
         }
         const bool hasAlarm = unacknowledged.contains(name) && !record->status.isAcknowledged();
         if (record->hasUnacknowledgedAlarm != hasAlarm) {
@@ -466,7 +476,7 @@ bool NodeStore::isLocalNode(const NodeRecord& record) const {
     if (record.name() != m_localName) {
         return false;
     }
-    return !m_isRefused || record.status.isVisitor();
+    return m_connectionKind != events::ConnectionState::Kind::Refused || record.status.isVisitor();
 }
 
 base::WallTime NodeStore::toWallTime(base::Instant instant) const {

@@ -135,7 +135,7 @@ private:
     std::vector<bool> m_touchedFlags;
     Changes m_changes;
     std::optional<NodeName> m_localName;
-    bool m_isRefused = false;
+    events::ConnectionState::Kind m_connectionKind = events::ConnectionState().kind;
     bool m_isObservingWithPings = false;
     /// Latest cluster status. To detect changes, its member objects are compared by pointer with
     /// those of the next status.

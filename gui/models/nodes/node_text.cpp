@@ -31,7 +31,7 @@ QString stateText(const NodeRecord& record) {
         return NodeRow::tr("left (failed)");
     }
     if (record.state() == MemberState::Dead && diagnosis::isOnlyUnreachable(record.status)) {
-        return NodeRow::tr("unreachable");
+        return record.isHung ? NodeRow::tr("hung") : NodeRow::tr("unreachable");
     }
     return TextFormat::stateLabel(record.state());
 }

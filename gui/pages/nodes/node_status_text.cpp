@@ -89,6 +89,12 @@ QString describeDisputedNode(const NodeRecord& record, base::WallTime now) {
 
 QString describeDeadNode(const NodeRecord& record, const diagnosis::ClusterStatus* status) {
     const QString start = TextFormat::startTime(record.since, record.status.isStartTimeEstimated());
+    if (diagnosis::isOnlyUnreachable(record.status) && record.isHung) {
+        return bold(NodeStatusText::tr("Hung.")) +
+               NodeStatusText::tr(
+                   "Marked dead since %1. The node accepts TCP connections, but does not respond.")
+                   .arg(start.toHtmlEscaped());
+    }
     if (diagnosis::isOnlyUnreachable(record.status)) {
         const QString title = bold(NodeStatusText::tr("Unreachable from here."));
         if (record.status.reapedSince()) {

@@ -92,14 +92,23 @@ Color verdictColor(const diagnosis::NodeVerdict& verdict) {
     }
 }
 
-TableCell verdictCell(const diagnosis::MemberStatus& member) {
+bool isHung(const diagnosis::ClusterStatus& status, std::string_view node) {
+    return std::ranges::any_of(status.findings, [node](const diagnosis::Finding& finding) {
+        return finding.cause == diagnosis::CauseCode::Hung &&
+               std::ranges::contains(finding.nodes, node);
+    });
+}
+
+TableCell verdictCell(const diagnosis::ClusterStatus& status,
+                      const diagnosis::MemberStatus& member) {
     if (member.wasRemoved()) {
         // A stale leave intent has the same effect on gossip, so a removal is not certain.
         return {"left (failed)", Color::Red};
     }
     const diagnosis::NodeVerdict& verdict = member.nodeVerdict();
     if (diagnosis::isOnlyUnreachable(member) && !verdict.disputed) {
-        return {"unreachable, marked dead", verdictColor(verdict)};
+        return {isHung(status, member.name()) ? "hung, marked dead" : "unreachable, marked dead",
+                verdictColor(verdict)};
     }
     return {std::string(diagnosis::verdictName(verdict.verdict)) +
                 (verdict.disputed ? ", disputed" : "") + (verdict.indirect ? ", unverified" : ""),
@@ -147,7 +156,7 @@ TableRow makeRow(const diagnosis::ClusterStatus& status, const diagnosis::Member
                 ? ""
                 : printableName(pod->second),
             member.address().ip.empty() ? "?" : member.address().toString(),
-            verdictCell(member),
+            verdictCell(status, member),
             printable(role.role),
             diagnosis::formatRaftRole(status.findRaftRole(member.name())).english(),
             printable(role.version),

@@ -8,6 +8,7 @@
 #include <array>
 
 #include "gui/app/controllers/connection_controller.h"
+#include "gui/models/nodes/node_text.h"
 #include "gui/pages/connect/join_dialog.h"
 #include "gui/pages/console/console_pane.h"
 #include "gui/pages/console/message_composer.h"
@@ -128,6 +129,10 @@ private Q_SLOTS:
 
         chooseForLocalNode(ana, "Freeze");
         QTRY_VERIFY_WITH_TIMEOUT(headline(teacher).contains("Node hung: ana"), 2 * kTimeoutMs);
+        const NodeRecord* peer = ana.bridge->nodes().record(NodeName("teacher"));
+        QVERIFY2(peer && !displayedRtt(*peer), "a frozen node measures no RTT");
+        QTRY_COMPARE_WITH_TIMEOUT(stateText(*teacher.bridge->nodes().record(NodeName("ana"))),
+                                  "hung", 2 * kTimeoutMs);
         chooseForLocalNode(ana, "Resume");
         QTRY_COMPARE_WITH_TIMEOUT(teacher.aliveCount(), 3, kTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(ana.bridge->status().isMember(), kTimeoutMs);
