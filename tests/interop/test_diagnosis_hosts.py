@@ -1,13 +1,14 @@
 """Diagnosis of network faults between hosts and on this host."""
 
 import re
+import subprocess
 
-from support.cli_runs import CliRun
+from support.cli_runs import CliRun, bind_option, poller_host
 from support.diagnosis_case import DiagnosisCase, active_findings, active_problems, describe
 from support.fake_node import FakeNode, row
-from support.harness import JsonProcess, assert_stays, built
+from support.harness import TIMEOUT, JsonProcess, assert_stays, built, enter_host
 from support.partitioned_cluster import host_of
-from support.peers import PORT, SerfAgent
+from support.peers import PORT, GoPeer, SerfAgent, wait_converged
 
 UNREACHABLE_NODES = 150
 
@@ -57,6 +58,20 @@ class DiagnosisHostsTest(DiagnosisCase):
         self.hosts().add_rule(host_of(agents[3]), "meta l4proto udp drop")
         local.write_line("connectivity --yes")
         self.wait_diagnosis(local, "udp-blocked", "d", running_nodes="abcd")
+
+    def test_failed_links_of_an_unknown_program(self):
+        peers = [GoPeer("a", self.network.address())]
+        peers += [GoPeer(name, self.network.address(), peers[0].address) for name in "bcd"]
+        wait_converged(peers, set("abcd"))
+        self.hosts().add_rule(host_of(peers[3]), "meta l4proto udp drop")
+        run = subprocess.run(
+            [built("SWIMSCOPE_NODE", "swimscope-node"), "connectivity", peers[0].address, *bind_option()],
+            capture_output=True, text=True, timeout=2 * TIMEOUT, check=False,
+            preexec_fn=enter_host(poller_host()))
+        self.assertEqual(run.returncode, 1, run.stderr)
+        self.assertRegex(run.stdout, r"(?s)^Incomplete.*FAIL.*--test-udp")
+        self.assert_diagnosis(CliRun("connectivity", peers[0].address, "--test-udp"), "udp-blocked", "d",
+                              running_nodes="abcd")
 
     def test_local_firewall(self):
         agents = self.agents()

@@ -15,6 +15,7 @@ void addConnectivityOptions(CLI::App& app, PollProgramOptions& options) {
     app.add_option("--rate", options.perSecond,
                    "Set the probe requests per second to each node, up to 50 (default: 1)")
         ->type_name("N");
+    addTestUdp(app, options);
 }
 
 /// Measures connectivity once an Observe session has discovered the nodes.
@@ -100,6 +101,9 @@ const PollCommandDefinition kConnectivityCommand{
     addConnectivityOptions,
     [](const CLI::App&, PollProgramOptions& options) {
         options.settings.raftApi = session::kRaftApiOff;
+        if (options.testsUdp) {
+            options.settings.alwaysPing = true;
+        }
     },
     runPollCommand<ConnectivityCommand>};
 

@@ -47,6 +47,14 @@ diagnosis::StateReport describeFetchedState(const PollResults& results, base::Wa
     return events::describeState(sources);
 }
 
+/// A status from before a failure, or one that has not checked it, must not pass for the result.
+void markRequestFailed(diagnosis::Headline& headline) {
+    if (headline.isHealthy() || headline.text.empty()) {
+        headline.health = diagnosis::Health::Incomplete;
+        headline.text = base::verbatim("Incomplete: a request failed");
+    }
+}
+
 }  // namespace
 
 const events::JournalEntry* findNotice(const events::FeedRecord& record) {
@@ -147,10 +155,8 @@ std::string PollReport::formatText() const {
 
 std::string PollReport::formatJson(bool isOk, const std::string& error) const {
     diagnosis::ClusterStatus status = makeReportedStatus();
-    // A status from before the failure must not pass for the result.
-    if (!isOk && (status.headline.isHealthy() || status.headline.text.empty())) {
-        status.headline.health = diagnosis::Health::Incomplete;
-        status.headline.text = base::verbatim("Incomplete: a request failed");
+    if (!isOk) {
+        markRequestFailed(status.headline);
     }
     if (m_options.subcommand == PollSubcommand::Doctor && !status.headline.isAlarm()) {
         status.headline.text = base::verbatim("Incomplete: only the given addresses were checked");
@@ -213,6 +219,9 @@ void PollReport::addMeasurementFields(JsonLine& json) const {
 /// Returns the cluster headline, the incidents, the subcommand's table and the checks.
 std::string PollReport::reportText() const {
     diagnosis::ClusterStatus status = makeReportedStatus();
+    if (!isResultComplete()) {
+        markRequestFailed(status.headline);
+    }
     const bool isStatus = m_options.subcommand == PollSubcommand::Status;
     // `members` runs no checks, so its status is expected to be incomplete.
     const bool isUnchecked = m_options.subcommand == PollSubcommand::Members &&
@@ -244,6 +253,11 @@ std::string PollReport::reportText() const {
         if (!part.empty()) {
             base::appendItem(text, "\n", part);
         }
+    }
+    if (!m_results.links.empty() && !isResultComplete() && status.isUdpWithheld) {
+        text +=
+            "\nTo find the cause, run again with --test-udp. Nodes can miss some of the program's "
+            "broadcasts during that test.\n";
     }
     if (isSingleStatusRun() && status.hasPendingCheck()) {
         text +=
