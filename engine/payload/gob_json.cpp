@@ -174,6 +174,9 @@ public:
         while (!m_rest.empty()) {
             readMessageLength();
             const GobTypeId id = readTypeSequence();
+            if (m_hasFailed) {
+                break;
+            }
             m_schema.valueTypes.push_back({id, m_schema.definitions.size()});
             values.add({}, readOuterValue(id, 0));
             check(m_rest.size() == m_messageEnd);

@@ -13,82 +13,98 @@ std::size_t measureFixedWidth(WireType wireType) {
     return wireType == WireType::Fixed64 ? 8 : 4;
 }
 
-std::optional<std::uint64_t> takeLongVarint(base::BytesView& bytes) {
-    const base::BytesView start = bytes;
-    const std::optional<std::uint64_t> number = base::takeVarint(bytes);
-    const std::size_t size = start.size() - bytes.size();
+/// Unlike an optional, this type is returned in registers, which halves the time of splitFields().
+struct WireNumber {
+    std::uint64_t bits = 0;
+    /// Number of bytes, or 0 if the input is malformed.
+    std::size_t size = 0;
+};
+
+WireNumber readLongVarint(base::BytesView bytes) {
+    base::BytesView rest = bytes;
+    const std::optional<std::uint64_t> number = base::takeVarint(rest);
     if (!number) {
-        return number;
+        return {};
     }
-    const std::uint8_t last = start[size - 1];
+    const std::size_t size = bytes.size() - rest.size();
+    const std::uint8_t last = bytes[size - 1];
     const bool overflows = size == kMaxVarintBytes && last > 1;
-    return last == 0 || overflows ? std::nullopt : number;
+    return last == 0 || overflows ? WireNumber() : WireNumber{*number, size};
 }
 
 /// Nearly every tag and length has one byte, and this part is small enough to be inlined.
-inline std::optional<std::uint64_t> takeShortestVarint(base::BytesView& bytes) {
-    if (bytes.empty() || bytes.front() >= 0x80) {
-        return takeLongVarint(bytes);
+inline WireNumber readShortestVarint(base::BytesView bytes) {
+    return bytes.empty() || bytes.front() >= 0x80 ? readLongVarint(bytes)
+                                                  : WireNumber{bytes.front(), 1};
+}
+
+WireNumber readWireNumber(base::BytesView bytes, WireType wireType) {
+    if (wireType == WireType::Varint) {
+        return readShortestVarint(bytes);
     }
-    const std::uint8_t number = bytes.front();
-    bytes = bytes.subspan(1);
+    WireNumber number{.size = measureFixedWidth(wireType)};
+    const bool isFixed = wireType == WireType::Fixed64 || wireType == WireType::Fixed32;
+    if (!isFixed || bytes.size() < number.size) {
+        return {};
+    }
+    for (std::size_t i = 0; i < number.size; ++i) {
+        number.bits |= std::uint64_t{bytes[i]} << (8 * i);
+    }
     return number;
+}
+
+/// Also fails if the content is incomplete.
+inline WireNumber readLength(base::BytesView bytes) {
+    const WireNumber length = readShortestVarint(bytes);
+    return length.bits > bytes.size() - length.size ? WireNumber() : length;
 }
 
 }  // namespace
 
 std::optional<std::uint64_t> takeWireNumber(base::BytesView& bytes, WireType wireType) {
-    if (wireType == WireType::Varint) {
-        return takeShortestVarint(bytes);
-    }
-    const std::size_t width = measureFixedWidth(wireType);
-    const bool isFixed = wireType == WireType::Fixed64 || wireType == WireType::Fixed32;
-    if (!isFixed || bytes.size() < width) {
-        return std::nullopt;
-    }
-    std::uint64_t bits = 0;
-    for (std::size_t i = 0; i < width; ++i) {
-        bits |= std::uint64_t{bytes[i]} << (8 * i);
-    }
-    bytes = bytes.subspan(width);
-    return bits;
+    const WireNumber number = readWireNumber(bytes, wireType);
+    bytes = bytes.subspan(number.size);
+    return number.size == 0 ? std::nullopt : std::optional(number.bits);
 }
 
 std::optional<base::BytesView> takeWithLength(base::BytesView& bytes) {
-    const std::optional<std::uint64_t> length = takeShortestVarint(bytes);
-    if (!length || *length > bytes.size()) {
+    const WireNumber length = readLength(bytes);
+    if (length.size == 0) {
         return std::nullopt;
     }
-    const base::BytesView content = bytes.first(static_cast<std::size_t>(*length));
-    bytes = bytes.subspan(content.size());
+    const base::BytesView content =
+        bytes.subspan(length.size, static_cast<std::size_t>(length.bits));
+    bytes = bytes.subspan(length.size + content.size());
     return content;
 }
 
-// Calls that return their results in memory would take half of the time.
-[[gnu::flatten]] bool splitFields(base::BytesView bytes, std::uint64_t maxNumber,
-                                  WireFields& fields) {
+bool splitFields(base::BytesView bytes, std::uint64_t maxNumber, WireFields& fields) {
     if (fields.capacity() == 0) {
         fields.reserve(kUsualFieldCount);
     }
     while (!bytes.empty()) {
-        const std::size_t remaining = bytes.size();
-        const std::uint64_t tag = takeShortestVarint(bytes).value_or(0);
-        if (tag >> 3 == 0 || tag >> 3 > maxNumber) {
+        const WireNumber tag = readShortestVarint(bytes);
+        if (tag.bits >> 3 == 0 || tag.bits >> 3 > maxNumber) {
             return false;
         }
-        const auto wireType = static_cast<WireType>(tag & 7);
-        std::optional<base::BytesView> content = base::BytesView();
-        std::optional<std::uint64_t> bits = 0;
-        if (wireType == WireType::LengthDelimited) {
-            content = takeWithLength(bytes);
+        const auto wireType = static_cast<WireType>(tag.bits & 7);
+        const bool hasContent = wireType == WireType::LengthDelimited;
+        const base::BytesView rest = bytes.subspan(tag.size);
+        const WireNumber number = hasContent ? readLength(rest) : readWireNumber(rest, wireType);
+        if (number.size == 0) {
+            return false;
+        }
+        WireField& field = fields.emplace_back();
+        field.number = static_cast<std::uint32_t>(tag.bits >> 3);
+        field.wireType = wireType;
+        field.size = tag.size + number.size;
+        if (hasContent) {
+            field.content = rest.subspan(number.size, static_cast<std::size_t>(number.bits));
+            field.size += field.content.size();
         } else {
-            bits = takeWireNumber(bytes, wireType);
+            field.bits = number.bits;
         }
-        if (!content || !bits) {
-            return false;
-        }
-        fields.emplace_back(static_cast<std::uint32_t>(tag >> 3), wireType, *bits, *content,
-                            remaining - bytes.size());
+        bytes = bytes.subspan(field.size);
     }
     return true;
 }
