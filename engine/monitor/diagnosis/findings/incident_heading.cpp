@@ -81,6 +81,10 @@ std::optional<base::Duration> findTypicalDuration(const std::vector<const Findin
 }
 
 bool isSeparatedByRecovery(const Finding& earlier, const Finding& later) {
+    // A hang also ends when the process is killed, which the next poll shows as a death.
+    if (earlier.cause == CauseCode::Hung && later.cause == CauseCode::Dead) {
+        return false;
+    }
     // The times of a history are untrusted, so a sum of durations could overflow.
     const double end = base::toSeconds(earlier.until.value_or(later.since).time_since_epoch()) +
                        base::toSeconds(earlier.endMargin);

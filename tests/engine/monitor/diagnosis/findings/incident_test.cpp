@@ -155,7 +155,7 @@ TEST_F(Incidents, PartitionContinuesWhileANodeBridgesIt) {
 
 TEST_F(Incidents, RestartOfAHungNodeDoesNotRenameTheIncident) {
     add(CauseCode::Hung, {"a"}, 0s, 600s);
-    add(CauseCode::Dead, {"a"}, 600s, 608s);
+    add(CauseCode::Dead, {"a"}, 601s, 608s);
     EXPECT_EQ(headings(), Texts{"hung"});
 }
 
