@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t kSliceBytes = 256 << 10;
 /// A repaint takes longer than a slice that needs no decoding, so it follows several slices.
-constexpr std::chrono::milliseconds kSearchRepaintInterval{40};
+constexpr std::chrono::milliseconds kSearchRepaintInterval{20};
 
 }  // namespace
 
