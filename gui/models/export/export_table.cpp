@@ -9,6 +9,7 @@
 #include "engine/common/base/redactor.h"
 #include "engine/common/json/json.h"
 #include "gui/models/common/text_format.h"
+#include "gui/models/common/wall_clock.h"
 #include "gui/models/storage/files.h"
 
 namespace swimscope::gui {

@@ -6,6 +6,7 @@
 
 #include "engine/monitor/diagnosis/status/cluster_status.h"
 #include "engine/payload/comparison.h"
+#include "engine/payload/payload.h"
 #include "gui/models/common/engine_text.h"
 #include "gui/models/common/node_label.h"
 #include "gui/models/common/text_format.h"

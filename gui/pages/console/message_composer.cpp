@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/models/common/text_format.h"
 #include "gui/pages/console/composer_form.h"
 #include "gui/pages/console/composer_note.h"
 #include "gui/pages/console/delivery_box.h"
