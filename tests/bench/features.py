@@ -23,6 +23,8 @@ KEY = "MDEyMzQ1Njc4OWFiY2RlZg=="
 #: See crowd.go.
 NODES_PER_SUBNET = 250
 FIRST_NETWORK = 100
+#: See write_input.cpp. A capture starts with one packet for each node.
+CAPTURED_NODES = 20
 TIMEOUT_SECONDS = 600
 #: The exit codes of the CLI for a usage error and for a failure.
 REFUSED = (1, 2)
@@ -54,39 +56,39 @@ class Bench:
             "QT_QPA_PLATFORM": "offscreen", "QT_LOGGING_RULES": "default.warning=false",
             "DBUS_SESSION_BUS_ADDRESS": "unix:path=/nonexistent"}
 
-    def command(self, *words: object, codes: tuple[int, ...] = (0,), stdin: Path = Path(os.devnull)) -> Cost:
+    def command(self, *arguments: object, codes: tuple[int, ...] = (0,), stdin: Path = Path(os.devnull)) -> Cost:
         """Measures a whole process, and discards its output."""
         # The peak of a child of this script would include the memory of the script.
         figures = self.folder / "figures"
         timer = ["timeout", str(TIMEOUT_SECONDS), "time", "--quiet", "--format=%M", f"--output={figures}"]
         with stdin.open("rb") as source, tempfile.TemporaryFile("w+") as errors:
-            process = subprocess.Popen([*timer, *map(str, words)], stdin=source, stdout=subprocess.DEVNULL,
+            process = subprocess.Popen([*timer, *map(str, arguments)], stdin=source, stdout=subprocess.DEVNULL,
                                        stderr=errors, env=self.environment)
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
             if process.returncode not in codes:
                 errors.seek(0)
-                sys.exit(f"Cannot measure {words}: exit code {process.returncode}\n{errors.read(2000)}")
+                sys.exit(f"Cannot measure {arguments}: exit code {process.returncode}\n{errors.read(2000)}")
         return Cost(usage.ru_utime + usage.ru_stime, int(figures.read_text()) * 1024)
 
-    def cli(self, *words: object, codes: tuple[int, ...] = (0,), stdin: Path = Path(os.devnull)) -> Cost:
-        return self.command(self.programs / "swimscope-node", *words, codes=codes, stdin=stdin)
+    def cli(self, *arguments: object, codes: tuple[int, ...] = (0,), stdin: Path = Path(os.devnull)) -> Cost:
+        return self.command(self.programs / "swimscope-node", *arguments, codes=codes, stdin=stdin)
 
-    def cli_for(self, seconds: int, *words: object) -> Cost:
+    def cli_for(self, seconds: int, *arguments: object) -> Cost:
         """Measures a command that runs until a signal."""
-        return self.command("timeout", "--preserve-status", seconds, self.programs / "swimscope-node", *words)
+        return self.command("timeout", "--preserve-status", seconds, self.programs / "swimscope-node", *arguments)
 
-    def driver(self, interface: str, *words: object) -> Costs:
+    def driver(self, interface: str, *arguments: object) -> Costs:
         """Runs a program that measures its own actions; see features/meter.h."""
-        output = subprocess.check_output(list(map(str, words)), text=True, env=self.environment,
+        output = subprocess.check_output(list(map(str, arguments)), text=True, env=self.environment,
                                          timeout=TIMEOUT_SECONDS)
         for line in output.splitlines():
             name, cpu, memory, pause = line.split("\t")
             yield f"{interface}: {name}", Cost(float(cpu), float(memory) if memory else None,
                                                float(pause) if pause else None)
 
-    def window(self, *words: object) -> Costs:
-        return self.driver("GUI", self.programs / "window_actions", *words)
+    def window(self, *arguments: object) -> Costs:
+        return self.driver("GUI", self.programs / "window_actions", *arguments)
 
     def write_input(self, kind: str, size: int, *rest: object) -> Path:
         path = self.folder / f"{kind}-{size}"
@@ -114,6 +116,10 @@ def use_capture(bench: Bench, packets: int) -> Costs:
     yield from bench.window("capture", path, bench.options.format)
 
 
+def use_full_tables(bench: Bench, packets: int) -> Costs:
+    yield from bench.window("tables", bench.write_input("capture", packets - CAPTURED_NODES, "none"), 2 * packets)
+
+
 def use_recording(bench: Bench, nodes: int) -> Costs:
     path = bench.write_input("recording", nodes, 2)
     # The exit code of `--at` is that of `status`.
@@ -127,6 +133,8 @@ def use_cluster(bench: Bench, nodes: int) -> Costs:
     with bench.crowd(nodes) as seeds:
         yield "`members`", bench.cli("members", seeds[0])
         yield "`status`", bench.cli("status", *seeds, codes=FINISHED)
+        via = f"env PATH={bench.programs}:/usr/bin"
+        yield "`status --via`, both ends", bench.cli("status", "--via", via, *seeds, codes=FINISHED)
         yield "`connectivity --for 5s`", bench.cli("connectivity", *seeds, "--for", "5s", codes=FINISHED)
         yield "`doctor`", bench.cli("doctor", seeds[0], codes=FINISHED)
         yield "`send --all`", bench.cli("send", seeds[0], "hello", "--all")
@@ -183,9 +191,9 @@ def refuse_inputs(bench: Bench, megabytes: int) -> Costs:
             "A saved run": ("", "nodes 1\n", ["simulate", "--replay", path]),
             "A schema": ("", "message A {", ["send", seeds[0], "a", "--proto", path]),
         }
-        for name, (start, unit, words) in inputs.items():
+        for name, (start, unit, arguments) in inputs.items():
             path.write_text(start + unit * (megabytes * 1_000_000 // len(unit)))
-            yield name, bench.cli(*words, codes=REFUSED, stdin=path)
+            yield name, bench.cli(*arguments, codes=REFUSED, stdin=path)
 
 
 def use_simulator(bench: Bench, nodes: int) -> Costs:
@@ -205,6 +213,7 @@ def use_lab(bench: Bench, nodes: int) -> Costs:
 #: The name, the function, the usual size and the title of each table.
 GROUPS: list[tuple[str, Callable[[Bench, int], Costs], int, str]] = [
     ("capture", use_capture, 26_000, "A capture of {} packets"),
+    ("tables", use_full_tables, 5000, "{} probes, and twice as many journal entries"),
     ("recording", use_recording, 50, "Two minutes of {} nodes"),
     ("cluster", use_cluster, 500, "A cluster of {} nodes"),
     ("histories", use_histories, 40, "{} saved histories"),

@@ -77,9 +77,10 @@ class Bench:
         self.crowds[f"{program} with {size} nodes"] = crowd
         # Swimscope would skip the nodes outside the subnets of its seeds.
         seeds = [f"127.{network}.{subnet}.1" for subnet in range(size // NODES_PER_SUBNET)]
+        # The imitated cluster is an unknown program, but the table is to include the pings of a product.
         if program == GUI:
-            return self.start_monitor(program, *(f"--observe={seed}" for seed in seeds))
-        return self.start_monitor(program, "status", "--watch", "5s", *seeds)
+            return self.start_monitor(program, *(f"--observe={seed}" for seed in seeds), "--always-ping")
+        return self.start_monitor(program, "status", "--watch", "5s", *seeds, "--always-ping")
 
     def check_traffic(self, period):
         for name, crowd in self.crowds.items():

@@ -1,6 +1,7 @@
 /// Uses the main window with the real engine, and measures each action for features.py:
 ///
 ///   window_actions capture PATH FORMAT
+///   window_actions tables CAPTURE_PATH ENTRIES
 ///   window_actions recording PATH
 ///   window_actions cluster NODES SEED_ADDRESS...
 ///   window_actions histories FOLDER SEED_ADDRESS
@@ -18,6 +19,7 @@
 
 #include "engine/common/base/check.h"
 #include "engine/common/platform/process.h"
+#include "engine/monitor/recording/report/report.h"
 #include "gui/app/controllers/task_dialog.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/console/console_pane.h"
@@ -41,6 +43,7 @@ public:
     WindowActions() { m_window.resize(1440, 900); }
 
     void useCapture(const QString& path, const QString& format);
+    void useFullTables(const QString& path, int entries);
     void useRecording(const QString& path);
     void useCluster(int nodes, const QStringList& seeds);
     void useHistories(const QString& folder, const QString& seed);
@@ -159,11 +162,16 @@ void WindowActions::useConsole(const QString& path) {
         [&] { (new FieldPlotDialog(m_bridge.console(), field, &console))->show(); }, after(1s));
 }
 
-void WindowActions::useCapture(const QString& path, const QString& format) {
+ConnectionSettings makeCaptureSettings(const QString& path) {
     ConnectionSettings settings;
     settings.source = session::FileSource{path.toStdString()};
     settings.isCapture = true;
     settings.keys = {base::toBytes(std::string_view("0123456789abcdef"))};
+    return settings;
+}
+
+void WindowActions::useCapture(const QString& path, const QString& format) {
+    ConnectionSettings settings = makeCaptureSettings(path);
     if (format == "protobuf") {
         settings.protoPaths = {path.toStdString() + ".proto"};
         settings.protoTypes = {"State"};
@@ -172,6 +180,29 @@ void WindowActions::useCapture(const QString& path, const QString& format) {
     base::check(m_bridge.console().hasMessages());
     usePackets();
     useConsole("readings.temp");
+}
+
+void WindowActions::useFullTables(const QString& path, int entries) {
+    run([&] { start(makeCaptureSettings(path)); });
+    run([&] { m_window.showTab(Tab::Packets); });
+    for (const char* expression : {"absent", "missing", "type:ping from:n3"}) {
+        measureFilter("Packets", m_pages.packets(), expression);
+    }
+    std::vector<events::FeedRecord> records;
+    for (int i = 0; i < entries; ++i) {
+        const base::WallTime time(i * 1s);
+        records.push_back(
+            {base::Instant(i * 1s), time,
+             events::JournalEntry{.time = time,
+                                  .kind = events::JournalKind::Suspected,
+                                  .nodes = {std::format("payment-service-{}", i % 500)},
+                                  .text = base::phrase("suspected by {0}", std::to_string(i))}});
+    }
+    run([&] { m_window.showTab(Tab::Cluster); });
+    run([&] { m_bridge.console().apply(records); });
+    for (const char* expression : {"absent", "missing", "node:payment-service-7"}) {
+        measureFilter("Console", m_pages.messages(), expression);
+    }
 }
 
 void WindowActions::useRecording(const QString& path) {
@@ -190,6 +221,16 @@ void WindowActions::useRecording(const QString& path) {
             const auto store = recording::StoreReader::open(path.toStdString(), progress);
             const std::string copy = m_output.filePath("copy.swimscope").toStdString();
             base::check(store && (*store)->exportRange(extent, copy, {}));
+            return QString();
+        };
+        TaskDialog::start(m_window, {}, {}, save, [] {});
+    });
+    measure("Export report", [&] {
+        const auto save = [&](const auto& progress) {
+            const auto store = recording::StoreReader::open(path.toStdString(), progress).value();
+            const std::string html = recording::renderReport(store->readInfo().value(),
+                                                             store->readSummary(extent).value());
+            recording::saveReport(m_output.filePath("report.html").toStdString(), html).value();
             return QString();
         };
         TaskDialog::start(m_window, {}, {}, save, [] {});
@@ -262,23 +303,25 @@ void WindowActions::useLab(int nodes) {
 
 int main(int argc, char** argv) {
     const QApplication application(argc, argv);
-    const QStringList words = QApplication::arguments().mid(1);
-    base::check(words.size() >= 2);
+    const QStringList arguments = QApplication::arguments().mid(1);
+    base::check(arguments.size() >= 2);
     ThemeNotifier::instance().apply(ThemeChoice::Light);
     WindowActions actions;
     QApplication::processEvents();
-    const QString& kind = words[0];
+    const QString& kind = arguments[0];
     if (kind == "capture") {
-        actions.useCapture(words[1], words.value(2));
+        actions.useCapture(arguments[1], arguments.value(2));
+    } else if (kind == "tables") {
+        actions.useFullTables(arguments[1], arguments.value(2).toInt());
     } else if (kind == "recording") {
-        actions.useRecording(words[1]);
+        actions.useRecording(arguments[1]);
     } else if (kind == "cluster") {
-        actions.useCluster(words[1].toInt(), words.mid(2));
+        actions.useCluster(arguments[1].toInt(), arguments.mid(2));
     } else if (kind == "histories") {
-        actions.useHistories(words[1], words.value(2));
+        actions.useHistories(arguments[1], arguments.value(2));
     } else if (kind == "editor") {
-        actions.useEditor(words[1].toInt());
+        actions.useEditor(arguments[1].toInt());
     } else {
-        actions.useLab(words[1].toInt());
+        actions.useLab(arguments[1].toInt());
     }
 }

@@ -38,7 +38,7 @@ std::string makeState(std::mt19937& random, const std::string& format) {
 }
 
 /// Writes 1,000 packets per second of a busy cluster with the key "0123456789abcdef". Every second
-/// packet carries a broadcast, which has six copies on average.
+/// packet carries a broadcast, which has six copies on average. The format "none" has only probes.
 void writeCapture(const std::string& path, std::mt19937 random, int packets,
                   const std::string& format) {
     constexpr int kNodes = 20;
@@ -53,16 +53,19 @@ void writeCapture(const std::string& path, std::mt19937 random, int packets,
         return (node + static_cast<int>(random() % (kNodes - 1))) % kNodes + 1;
     };
     base::Bytes broadcast;
-    for (int round = 0; round < packets / 4; ++round) {
-        if (broadcast.empty() || random() % 3 == 0) {
+    const bool hasMessages = format != "none";
+    for (int round = 0; round < packets / (hasMessages ? 4 : 2); ++round) {
+        if (hasMessages && (broadcast.empty() || random() % 3 == 0)) {
             broadcast = test::GossipCapture::user(makeState(random, format));
         }
         const int from = pickPeer(round);
         const int to = pickPeer(from);
         cluster.send(from, to, cluster.ping(from, to));
         cluster.send(to, from, wire::encoded(wire::Ack{1, {}}));
-        cluster.send(from, to, broadcast);
-        cluster.send(to, pickPeer(to), broadcast);
+        if (hasMessages) {
+            cluster.send(from, to, broadcast);
+            cluster.send(to, pickPeer(to), broadcast);
+        }
         file << cluster.file.takeBytes();
     }
     base::check(file.flush().good());
@@ -101,19 +104,20 @@ void writeHistories(const std::string& folder, std::mt19937 random, int count) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    const std::vector<std::string> words(argv + 1, argv + argc);
-    const std::string kind = words.empty() ? "" : words.front();
-    if (words.size() != (kind == "histories" ? 4 : 5)) {
+    const std::vector<std::string> arguments(argv + 1, argv + argc);
+    const std::string kind = arguments.empty() ? "" : arguments.front();
+    if (arguments.size() != (kind == "histories" ? 4 : 5)) {
         std::println(stderr, "Invalid arguments: expected those of features.py");
         return 2;
     }
-    const std::mt19937 random(std::stoul(words[2]));
-    const int size = std::stoi(words[3]);
+    const std::mt19937 random(std::stoul(arguments[2]));
+    const int size = std::stoi(arguments[3]);
     if (kind == "capture") {
-        writeCapture(words[1], random, size, words[4]);
+        writeCapture(arguments[1], random, size, arguments[4]);
     } else if (kind == "recording") {
-        writeRecording(words[1], random, static_cast<std::size_t>(size), std::stoi(words[4]));
+        writeRecording(arguments[1], random, static_cast<std::size_t>(size),
+                       std::stoi(arguments[4]));
     } else {
-        writeHistories(words[1], random, size);
+        writeHistories(arguments[1], random, size);
     }
 }
