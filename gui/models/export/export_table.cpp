@@ -141,7 +141,13 @@ QVariantList headerCells(const ExportTable& table) {
 }  // namespace
 
 QVariant makeJsonCell(json::Value value) {
-    return value.type == json::Type::Null ? QVariant() : QVariant::fromValue(std::move(value));
+    if (value.type == json::Type::Null) {
+        return {};
+    }
+    // QVariant::fromValue() would copy the tree.
+    QVariant cell(QMetaType::fromType<json::Value>());
+    *static_cast<json::Value*>(cell.data()) = std::move(value);
+    return cell;
 }
 
 QVariant makeTextCell(const QString& text) {

@@ -37,7 +37,7 @@ QString formatMessageNode(const events::MessageRecord& message) {
 }
 
 QString previewRowMessage(const events::MessageRecord& message, const payload::SchemaRef& schema) {
-    const QString preview =
+    QString preview =
         translatePhrase(events::previewMessage(message, kMessagePreviewChars, schema));
     if (message.payload->empty() && message.omitted > 0) {
         return ConsoleRow::tr("%1 Select “Store message payloads” in History settings.")
