@@ -27,7 +27,7 @@ struct DurationStats {
 };
 
 /// Metrics of a node. Counters are cumulative since the start unless marked as gauges.
-/// parity.md lists the corresponding memberlist metric names.
+/// json.md lists the corresponding memberlist metric names.
 struct Counters {
     std::uint64_t packetsIn = 0;
     std::uint64_t packetsOut = 0;
