@@ -25,20 +25,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Returns true if the only separate group is a local node that has not merged any member list.
-bool isSplitByPendingJoin(const Partitions& partitions, const ViewMatrix& matrix,
-                          const std::string& localName) {
-    const auto column = matrix.findObserver(localName);
-    const auto row = matrix.findMember(localName);
-    if (partitions.groups().size() != 2 || !column || !row) {
-        return false;
-    }
-    return matrix.view(*column)->rows.size() == 1 && matrix.tally(*row).listedCount() == 0;
-}
-
-Topology classifyTopology(const Partitions& partitions, const ViewMatrix& matrix,
-                          const std::string& localName) {
-    if (!partitions.isPartitioned() || isSplitByPendingJoin(partitions, matrix, localName)) {
+Topology classifyTopology(const Partitions& partitions) {
+    if (!partitions.isPartitioned()) {
         return {};
     }
     if (partitions.areSeparateClusters()) {
@@ -334,8 +322,7 @@ void Analyzer::Impl::evaluate(base::Instant now) {
     // The verdicts and the partition state depend on each other, so recompute the verdicts if a
     // partition has begun or ended. One more pass is enough, because a partition changes only which
     // verdicts are marked as disputed.
-    if (const Topology found = classifyTopology(*groups, store.matrix, store.self);
-        found != topology) {
+    if (const Topology found = classifyTopology(*groups); found != topology) {
         topology = found;
         updateVerdicts();
         current.emplace(now, store.matrix, store.tracker, store.reachability, store.cadence);

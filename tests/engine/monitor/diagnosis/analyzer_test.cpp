@@ -1200,18 +1200,6 @@ TEST(Analyzer, DisputeHasAnExactOnsetOnlyIfTheViewsAgreedBefore) {
     }
 }
 
-TEST(Analyzer, PendingJoinOfTheLocalNodeIsNoDispute) {
-    for (const int size : {1, 2, 5}) {
-        AnalyzerFixture scenario;
-        scenario.pollRound(memberNames("a", size)).status();
-        scenario.wait(1s).feed(LocalNodeStarted{"us"});
-        scenario.feedView(ViewBuilder("us").alive("us"));
-        EXPECT_EQ(scenario.wait(100ms).status().counts.disputed, 0u) << scenario.dump();
-        EXPECT_FALSE(std::ranges::contains(scenario.analyzer().takeChanges(),
-                                           Change::Kind::Disputed, &Change::kind));
-    }
-}
-
 TEST(Analyzer, DisputeInTheFirstListsOfLateObserversHasUnknownOnset) {
     AnalyzerFixture scenario;
     scenario.feed(UdpProbingChanged{true});
