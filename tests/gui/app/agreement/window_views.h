@@ -287,10 +287,11 @@ private:
     QString headlineText() const { return m_app.find<QWidget>("headlineBar").accessibleName(); }
 
     static void increment(QString& count) { count = QString::number(count.toInt() + 1); }
-    /// Returns the state with which a text starts. Serf's "leaving" refines a state.
+    /// Returns the state with which a text starts, or the state that its first word refines.
     static QString parseState(const QString& text) {
         const QString word = text.section(QRegularExpression("\\W"), 0, 0).toLower();
-        return Values{{"leaving", "alive"}, {"unreachable", "dead"}}.value(word, word);
+        const Values refined{{"leaving", "alive"}, {"unreachable", "dead"}, {"hung", "dead"}};
+        return refined.value(word, word);
     }
     /// The report shortens longer lists.
     static void addPeriod(Values& periods, const QString& node, const QString& state,
