@@ -52,6 +52,12 @@ std::vector<StatePeriod> findProblems(const NodeLane& lane) {
     }
     std::erase_if(periods,
                   [](const StatePeriod& period) { return period.state == MemberState::Alive; });
+    const auto isLeave = [](const StatePeriod& period) {
+        return period.state == MemberState::Left;
+    };
+    if (std::ranges::all_of(periods, isLeave)) {
+        return {};
+    }
     return periods;
 }
 

@@ -23,6 +23,7 @@ inline constexpr int kMaxLanes = 40;
 struct NodeHistory {
     const NodeLane* lane = nullptr;
     /// The periods in which the node was not alive, except a leave that precedes the range.
+    /// Empty if the node has only left gracefully.
     std::vector<StatePeriod> problems{};
     std::vector<base::WallTime> suspicions{};
     /// The numbers of the reported incidents that list the node.

@@ -104,7 +104,7 @@ TEST_F(IncidentReport, OnlyAnotherStateEndsAState) {
     summary.nodes = {{"a",
                       "",
                       {},
-                      {{between(0s, 1min), Alive},
+                      {{between(0s, 1min), Dead},
                        {between(1min, 1min + 54s), Left},
                        {between(3min, 10min), Left}}},
                      {"b",
@@ -116,9 +116,19 @@ TEST_F(IncidentReport, OnlyAnotherStateEndsAState) {
                        {between(5min, 7min), Dead},
                        {between(7min, 1h), Alive}}}};
     render();
-    expectInOrder({"suspect: 12:00:00 to 12:01:00 (1 min 00 s)",
-                   "marked dead: 12:01:00 to 12:07:00 (at least 3 min 00 s)</div> </td>",
-                   "left: since 12:01:00 (at least 7 min 54 s)</div> </td>"});
+    expectInOrder({"left: since 12:01:00 (at least 7 min 54 s)</div> </td>",
+                   "suspect: 12:00:00 to 12:01:00 (1 min 00 s)",
+                   "marked dead: 12:01:00 to 12:07:00 (at least 3 min 00 s)</div> </td>"});
+}
+
+TEST_F(IncidentReport, GracefulLeaveDoesNotAffectANode) {
+    using enum MemberState;
+    summary.nodes = {
+        {"a", "10.0.0.1:7946", {}, {{between(0s, 1min), Alive}, {between(1min, 1h), Left}}},
+        {"b", "10.0.0.2:7946", {}, {{between(0s, 1min), Dead}, {between(1min, 1h), Left}}}};
+    render();
+    EXPECT_FALSE(has("10.0.0.1"));
+    EXPECT_TRUE(has("10.0.0.2"));
 }
 
 TEST_F(IncidentReport, ListsOnlyThePlacementTags) {
