@@ -33,10 +33,15 @@ bool isSystemErrorText(const std::string& text) {
     return texts.contains(text);
 }
 
-bool isModeOrStateName(const std::string& text) {
+bool isEnumeratorName(const std::string& text) {
     using Kind = events::ConnectionState::Kind;
     for (int kind = 0; kind <= static_cast<int>(Kind::Left); ++kind) {
         if (text == events::connectionStateName(static_cast<Kind>(kind))) {
+            return true;
+        }
+    }
+    for (const swim::Timing timing : {swim::Timing::Lan, swim::Timing::Wan, swim::Timing::Local}) {
+        if (text == timingName(timing)) {
             return true;
         }
     }
@@ -53,7 +58,7 @@ bool isLoggableArgument(const std::string& text, const diagnosis::ClusterStatus*
         return true;
     }
     const bool isNodeName = status != nullptr && status->find(text) != nullptr;
-    return isNodeName || isSystemErrorText(text) || isModeOrStateName(text);
+    return isNodeName || isSystemErrorText(text) || isEnumeratorName(text);
 }
 
 std::string formatAck(const std::optional<base::Duration>& rtt) {

@@ -52,10 +52,11 @@ TEST_F(SessionLogTest, RedactsInputThatAResultQuotes) {
     EXPECT_EQ(redact(base::verbatim(std::string(32, '1')), nullptr), "[redacted]");
 }
 
-TEST_F(SessionLogTest, KeepsModeAndStateNames) {
+TEST_F(SessionLogTest, KeepsNamesOfModesStatesAndTimingPresets) {
     EXPECT_EQ(
         redact(base::phrase("{0} {1}", std::string("observe-tcp"), std::string("left")), nullptr),
         "observe-tcp left");
+    EXPECT_EQ(redact(base::verbatim("wan"), nullptr), "wan");
 }
 
 TEST_F(SessionLogTest, RedactsAKeyGivenAsASeed) {
