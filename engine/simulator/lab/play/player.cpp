@@ -361,7 +361,13 @@ Display Player::chooseDisplay() const {
         for (const Display::Item item : {Lists, Heartbeats, Probes, Suspicions}) {
             display.items.erase(item);
         }
-        display.items.insert({Timer, Messages, Links, Time});
+        display.items.insert({Timer, Links, Time});
+        const auto hasUserData = [](const Node& node) {
+            return !node.message.empty() || (node.spread && !node.spread->entry);
+        };
+        if (std::ranges::any_of(m_playback.scene().nodes, hasUserData)) {
+            display.items.insert(Messages);
+        }
         if (m_lesson->script.cluster.hasKeyValueStore) {
             display.items.insert(Data);
         }

@@ -102,6 +102,20 @@ TEST_F(LessonPlayer, CaptionOfAnEndedStoryHasItsTime) {
     EXPECT_TRUE(prompt().detail.ends_with(" s after the action"));
 }
 
+TEST_F(LessonPlayer, FreeLabShowsMessagesOnlyAfterASend) {
+    for (const sim::Fault& send : {sim::Fault(sim::SendText{1, 2, base::toBytes("hello")}),
+                                   sim::Fault(sim::BroadcastText{1, base::toBytes("hello")})}) {
+        player.openLesson(*makeFreeLab());
+        EXPECT_FALSE(player.frame().display.has(Display::Item::Messages));
+        ASSERT_TRUE(player.playback().apply(send));
+        player.playback().seek(atSecond(5));
+        for (int i = 0; i < 100 && player.playback().isSeeking(); ++i) {
+            player.tick(16ms);
+        }
+        EXPECT_TRUE(player.frame().display.has(Display::Item::Messages));
+    }
+}
+
 TEST_F(LessonPlayer, RefusesActionsDuringALongSeek) {
     player.openLesson(*makeFreeLab());
     player.playback().seek(atSecond(900));
