@@ -44,6 +44,24 @@ TEST(StatusText, CallsANodeUnreachableUnlessItsHostHasRefused) {
     }
 }
 
+TEST(StatusText, CallsOnlyTheSubjectOfAHangHung) {
+    const auto makeSilent = [](const char* name) {
+        return withChange(makeMember(name, {Verdict::Dead}), [](auto& evaluation) {
+            diagnosis::MemberHistory history;
+            history.currentAbsence = diagnosis::Absence{};
+            evaluation.history = history;
+        });
+    };
+    diagnosis::ClusterStatus status = makeStatus({makeSilent("db"), makeSilent("web")});
+    diagnosis::Finding hang;
+    hang.cause = diagnosis::CauseCode::Hung;
+    hang.nodes = {"db"};
+    status.findings.push_back(hang);
+    const std::string text = membersText(status, kAnchor);
+    EXPECT_TRUE(containsText(text, "db    10.0.0.9:7946  hung, marked dead")) << text;
+    EXPECT_TRUE(containsText(text, "web   10.0.0.9:7946  unreachable, marked dead")) << text;
+}
+
 TEST(StatusText, PrintsCountsAndSortsBySeverity) {
     const std::string text =
         membersText(makeStatus({makeMember("a", {Verdict::Alive}),
