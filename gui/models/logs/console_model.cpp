@@ -509,8 +509,8 @@ bool ConsoleModel::searchSlice() {
             Line& line = log->lines[log->searched];
             line.match = matchFilter(line.content);
             readCells(line);
-            if (const bool hasRow = findRow(line) >= 0; hasRow != isShown(line)) {
-                (hasRow ? hidden : shown).push_back(&line);
+            if (line.hasRow != isShown(line)) {
+                (line.hasRow ? hidden : shown).push_back(&line);
             }
             if (readsContent) {
                 const events::MessageRef message = line.content.message();
@@ -636,7 +636,12 @@ void ConsoleModel::showLines(Lines lines) {
     if (lines.empty()) {
         return;
     }
-    std::ranges::sort(lines, lineOrder());
+    for (const Line* line : lines) {
+        line->hasRow = true;
+    }
+    if (!std::ranges::is_sorted(lines, lineOrder())) {
+        std::ranges::sort(lines, lineOrder());
+    }
     const int first = lowerBound(*lines.front());
     if (first == lowerBound(*lines.back())) {
         beginInsertRows({}, first, first + static_cast<int>(lines.size()) - 1);
@@ -651,18 +656,19 @@ void ConsoleModel::showLines(Lines lines) {
 }
 
 void ConsoleModel::hideLines(Lines lines) {
-    std::erase_if(lines, [this](const Line* line) { return findRow(*line) < 0; });
+    const auto lacksRow = [](const Line* line) { return !line->hasRow; };
+    std::erase_if(lines, lacksRow);
     if (lines.empty()) {
         return;
     }
-    std::ranges::sort(lines, lineOrder());
     rearrange([&] {
-        const auto begin = m_rows.begin() + findRow(*lines.front());
-        const auto end = m_rows.begin() + findRow(*lines.back()) + 1;
-        const auto isHidden = [&](const Line* line) {
-            return std::ranges::binary_search(lines, line, lineOrder());
-        };
-        m_rows.erase(std::remove_if(begin, end, isHidden), end);
+        const auto [first, last] = std::ranges::minmax(lines, lineOrder());
+        const auto begin = m_rows.begin() + findRow(*first);
+        const auto end = m_rows.begin() + findRow(*last) + 1;
+        for (const Line* line : lines) {
+            line->hasRow = false;
+        }
+        m_rows.erase(std::remove_if(begin, end, lacksRow), end);
     });
 }
 
@@ -682,7 +688,8 @@ void ConsoleModel::rebuildRows() {
     Lines shown;
     for (const Log* log : listLogs()) {
         for (const Line& line : log->lines) {
-            if (isShown(line)) {
+            line.hasRow = isShown(line);
+            if (line.hasRow) {
                 shown.push_back(&line);
             }
         }

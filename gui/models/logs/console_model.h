@@ -125,6 +125,8 @@ private:
         ConsoleRow content;
         std::size_t bytes = 0;
         filter::Match match = filter::Match::No;
+        /// True if `m_rows` has the line.
+        mutable bool hasRow = false;
         /// The added columns of a message. See readCells().
         mutable std::vector<FieldCell> cells{};
     };
@@ -170,7 +172,7 @@ private:
     }
     int lowerBound(const Line& line) const;
     int findRow(const Line& line) const;
-    /// Inserts the rows of those `lines` that pass the filters.
+    /// Inserts the rows of `lines`, which must have none.
     void showLines(Lines lines);
     /// Removes the rows of those `lines` that have one.
     void hideLines(Lines lines);

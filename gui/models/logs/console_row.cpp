@@ -1,5 +1,6 @@
 #include "gui/models/logs/console_row.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/monitor/events/payload_decoder.h"
@@ -177,8 +178,6 @@ QStringList ConsoleRow::listEntryValues(int field) const {
                 return {text(Kind), translatePhrase(labelSummarizedKind(*entry()->state))};
             }
             return {text(Kind)};
-        case filter::NodeField:
-            return escapeAll(nodes());
         case filter::DetailsField:
             return {text(Detail)};
         case filter::SourceField:
@@ -194,12 +193,21 @@ QStringList ConsoleRow::listEntryValues(int field) const {
 }
 
 bool ConsoleRow::matchesEntry(const FilterTerm& term) const {
+    if (term.field == filter::NodeField) {
+        return std::ranges::any_of(entry()->nodes, [&term](const std::string& node) {
+            return matchesText(term, TextFormat::escapeName(node));
+        });
+    }
     if (term.field) {
         return matchesAny(term, listEntryValues(*term.field));
     }
     if (m_searchText.empty()) {
-        const QStringList texts = QStringList{text(Node), text(Kind), text(Detail), text(Call)} +
-                                  listEntryValues(filter::SourceField);
+        QStringList texts;
+        for (const Column column : {Node, Kind, Detail, Call}) {
+            // text() would keep a second copy of every row.
+            texts << formatEntry(*entry(), column);
+        }
+        texts += listEntryValues(filter::SourceField);
         m_searchText = filter::foldCase(texts.join(u'\n').toStdString());
     }
     return term.matchesFolded(m_searchText);
