@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(Swimscope VERSION 0.8.0 LANGUAGES CXX)
+project(Swimscope VERSION 0.9.0 LANGUAGES CXX)
 
 # As a subproject, Swimscope builds only the library (packaging/library).
 option(SWIMSCOPE_PROGRAMS "Build the programs in addition to the library" ${PROJECT_IS_TOP_LEVEL})
