@@ -11,7 +11,8 @@ from support.service import ALERTS, ROOT, Prometheus, Service, cluster_table, pr
 
 # Covers the detection, the rule's delays, and Serf's reconnect interval.
 ALERT_TIMEOUT = 300
-METRIC = re.compile(r"\bswimscope_\w+")
+#: The name of a recording rule has a prefix that ends with a colon.
+METRIC = re.compile(r"(?<!:)\bswimscope_\w+")
 
 
 def dashboard_queries():
