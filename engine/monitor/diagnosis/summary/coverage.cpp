@@ -282,7 +282,8 @@ private:
             countAliveNodes(m_status, m_store, [](const Reachability& reach) {
                 return reach.pingState() >= Reachability::PingState::Silent && !reach.lateAckRtt();
             });
-        const State state = rateProbes(acking, total);
+        // No ping is sent while a join waits for the user, which is no failure of the nodes.
+        const State state = pinged == 0 ? State::Pending : rateProbes(acking, total);
         const bool hasFailed =
             state == State::NotChecked || (state == State::Partial && silent > 0);
         add(Kind::Udp, hasFailed ? State::Failed : state,

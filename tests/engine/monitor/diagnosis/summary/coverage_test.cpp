@@ -71,6 +71,15 @@ TEST_F(Coverage, PendingCheckBecomesPartialAfterItsDuration) {
     EXPECT_FALSE(m_scenario.status().hasPendingCheck());
 }
 
+TEST_F(Coverage, UdpCheckFailsOnlyAfterAPingWasSent) {
+    m_scenario.feed(UdpProbingChanged{true}).pollRound(m_nodes);
+    m_scenario.wait(kCheckDuration).pollRound(m_nodes);
+    EXPECT_EQ(describe(Check::Kind::Udp), "pending: UDP: 0 of 3 nodes acked pings");
+    EXPECT_FALSE(headline().isHealthy());
+    m_scenario.feed(poller::PingCompleted{"a", test::addressForName("a"), std::nullopt, {}});
+    EXPECT_EQ(describe(Check::Kind::Udp), "failed: UDP: 0 of 1 sampled node acked pings");
+}
+
 TEST_F(Coverage, SampledClusterIsHealthyAndStatesItsCoverage) {
     pollFirstNode();
     EXPECT_FALSE(headline().isHealthy());
