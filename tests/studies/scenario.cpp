@@ -705,7 +705,11 @@ const std::vector<Scenario>& scenarios() {
          .minNodes = 4,
          .producesSymptom = true},
         {.name = "behind-nat", .minMode = AccessMode::Observe, .inject = hideBehindNat},
-        {.name = "bad-advertise-address", .inject = advertiseLoopback, .producesSymptom = true},
+        // After a quick restart, the peers keep the old address, at which the node still acks.
+        {.name = "bad-advertise-address",
+         .inject = advertiseLoopback,
+         .needsPoll = true,
+         .producesSymptom = true},
         {.name = "duplicate-name",
          .inject = injectDuplicateName,
          .setUp = addDuplicateName,
