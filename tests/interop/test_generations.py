@@ -20,8 +20,9 @@ class GenerationsTest(Case):
         keys = [key] if key else []
         old = GoPeer("old", self.network.address(), key=key, meta="m-old", generation="old",
                      timing=timing)
+        # Without --merge, no node can enter a program's cluster through Swimscope.
         o1 = SwimscopeNode("o1", self.network.address(), [old.address], keys=keys, meta="m-o1",
-                           timing=timing)
+                           timing=timing, more=["--merge"])
         wait_converged([old, o1], {"old", "o1"})
         new = GoPeer("new", self.network.address(), o1.address, key=key, meta="m-new",
                      generation="new", timing=timing)
