@@ -177,8 +177,8 @@ json::Value convertMsgpackScalar(base::BytesView bytes, PayloadForm form) {
 /// Converts a value that msgpack::Scanner has accepted, which limits the depth of the recursion.
 class MsgpackConverter {
 public:
-    MsgpackConverter(base::BytesView bytes, PayloadForm form)
-        : m_bytes(bytes), m_reader(bytes), m_form(form) {}
+    MsgpackConverter(base::BytesView bytes, PayloadForm form, std::size_t maxValues)
+        : m_bytes(bytes), m_reader(bytes), m_form(form), m_remainingValues(maxValues) {}
 
     /// Also fills `span`, unless it is null. A span requires an empty projection.
     bool readValue(json::Value& value, ValueSpan* span, Projection projection) {
@@ -205,12 +205,14 @@ private:
         }
         const bool isMap = form == msgpack::Reader::StructForm::Map;
         container.type = isMap ? json::Type::Object : json::Type::Array;
-        if (isMap && selectsOneField(projection)) {
+        if (isMap && projection.selectsOneField()) {
             return readProjectedMembers(container, count, projection);
         }
         // The scanner has found that many values in the input.
-        container.children.resize(count);
-        for (json::Value& child : container.children) {
+        container.children.reserve(std::min<std::size_t>(count, m_remainingValues));
+        for (; count > 0 && m_remainingValues > 0; --count) {
+            --m_remainingValues;
+            json::Value& child = container.children.emplace_back();
             ValueSpan* childSpan = nullptr;
             if (span != nullptr) {
                 childSpan = &span->children.emplace_back();
@@ -221,7 +223,7 @@ private:
                 return false;
             }
         }
-        return true;
+        return skipChildren(count, isMap);
     }
 
     bool readProjectedMembers(json::Value& object, std::uint32_t count, Projection projection) {
@@ -230,10 +232,10 @@ private:
             if (!readKey(member)) {
                 return false;
             }
-            const bool isValid = member.key == projection.front().text
-                                     ? readValue(object.children.emplace_back(member), nullptr,
-                                                 projection.subspan(1))
-                                     : skipValue();
+            const bool isValid =
+                member.key == projection.steps.front().text
+                    ? readValue(object.children.emplace_back(member), nullptr, projection.enter())
+                    : skipValue();
             if (!isValid) {
                 return false;
             }
@@ -249,14 +251,18 @@ private:
         }
         msgpack::Reader::StructForm form{};
         std::uint32_t count = 0;
-        bool isValid = m_reader.readStruct(form, count);
-        for (std::uint32_t i = 0; isValid && i < count; ++i) {
-            if (form == msgpack::Reader::StructForm::Map && (isAtContainer() || !skipValue())) {
+        return m_reader.readStruct(form, count) &&
+               skipChildren(count, form == msgpack::Reader::StructForm::Map);
+    }
+
+    bool skipChildren(std::uint32_t count, bool isMap) {
+        for (; count > 0; --count) {
+            const bool hasValidKey = !isMap || (!isAtContainer() && skipValue());
+            if (!hasValidKey || !skipValue()) {
                 return false;
             }
-            isValid = skipValue();
         }
-        return isValid;
+        return true;
     }
 
     bool readKey(json::Value& member) {
@@ -290,6 +296,7 @@ private:
     const base::BytesView m_bytes;
     msgpack::Reader m_reader;
     const PayloadForm m_form;
+    std::size_t m_remainingValues;
 };
 
 std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm form, ValueSpan* span,
@@ -299,7 +306,7 @@ std::optional<json::Value> convertMsgpack(base::BytesView bytes, PayloadForm for
         return std::nullopt;
     }
     json::Value value;
-    if (!MsgpackConverter(bytes, form).readValue(value, span, projection)) {
+    if (!MsgpackConverter(bytes, form, projection.maxValues).readValue(value, span, projection)) {
         return std::nullopt;
     }
     return value;

@@ -273,6 +273,31 @@ DecodedPayload decodeProjected(base::BytesView bytes, PayloadForm form, const Pa
     return detected;
 }
 
+/// Counts `remaining` down. The arguments of a call stay whole.
+void keepLeadingValues(json::Value& value, std::size_t& remaining) {
+    if (!isContainer(value)) {
+        return;
+    }
+    std::size_t kept = 0;
+    while (kept < value.children.size() && remaining > 0) {
+        --remaining;
+        keepLeadingValues(value.children[kept++], remaining);
+    }
+    value.children.resize(kept);
+}
+
+/// Omits the values that a line cannot show, because each one takes at least a character. Returns
+/// a Binary payload if `bytes` is too long for a preview.
+DecodedPayload decodePreviewed(base::BytesView bytes, std::size_t maxChars, PayloadForm form,
+                               const PayloadSchema& schema) {
+    if (bytes.size() > findPreviewedBytes(maxChars)) {
+        return {};
+    }
+    DecodedPayload decoded = decodeProjected(bytes, form, schema, {.maxValues = maxChars});
+    keepLeadingValues(decoded.value, maxChars);
+    return decoded;
+}
+
 }  // namespace
 
 base::Phrase DecodedPayload::describeFormat() const {
@@ -287,7 +312,7 @@ DecodedPayload decodePayload(base::BytesView bytes, PayloadForm form, const Payl
 
 DecodedPayload decodePayloadAlong(base::BytesView bytes, const FieldPath& path,
                                   const PayloadSchema& schema) {
-    return decodeProjected(bytes, PayloadForm::Typed, schema, path.steps);
+    return decodeProjected(bytes, PayloadForm::Typed, schema, {path.steps});
 }
 
 std::vector<DecodedPayload> listPayloadDecodings(base::BytesView bytes) {
@@ -348,9 +373,8 @@ std::string toSelfContainedText(base::BytesView bytes, json::Layout layout,
 
 base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars,
                                 const PayloadSchema& schema) {
-    DecodedPayload decoded = bytes.size() <= findPreviewedBytes(maxChars)
-                                 ? decodePayloadTree(bytes, schema)
-                                 : DecodedPayload();
+    DecodedPayload decoded = decodePreviewed(bytes, maxChars, PayloadForm::Typed, schema);
+    expandDecodedFields(decoded, bytes);
     const std::string_view text = base::asText(bytes);
     if (decoded.format == Format::Text && !decoded.typeByte && namesPayloadFormat(text)) {
         decoded.value = makeBytesCall(syntaxName(PayloadSource::Syntax::Text), bytes);
@@ -389,8 +413,8 @@ base::Phrase previewPayloadTree(base::BytesView bytes, std::size_t maxChars,
 
 base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars,
                             const PayloadSchema& schema) {
-    const bool isDecodable = bytes.size() <= findPreviewedBytes(maxChars);
     if (base::isPrintableUtf8(bytes)) {
+        const bool isDecodable = bytes.size() <= findPreviewedBytes(maxChars);
         const DecodedPayload assigned =
             isDecodable ? decodeAssignedType(bytes, PayloadForm::Outer, schema) : DecodedPayload();
         if (assigned.type == nullptr) {
@@ -403,8 +427,7 @@ base::Phrase previewPayload(base::BytesView bytes, std::size_t maxChars,
     if (containsKeys(bytes)) {
         return nameFormat(Format::Keys);
     }
-    const DecodedPayload decoded =
-        isDecodable ? decodePayload(bytes, PayloadForm::Outer, schema) : DecodedPayload();
+    const DecodedPayload decoded = decodePreviewed(bytes, maxChars, PayloadForm::Outer, schema);
     if (decoded.format == Format::Binary) {
         const base::Phrase line =
             formatBinary(base::asBytes(maskPreviewedBytes(bytes, maxChars)), maxChars);

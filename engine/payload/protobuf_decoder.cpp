@@ -113,12 +113,12 @@ struct ProjectedField {
 
 /// Returns nullopt if all fields are needed.
 std::optional<ProjectedField> findProjectedField(const MessageType& type, Projection projection) {
-    if (!selectsOneField(projection)) {
+    if (!projection.selectsOneField()) {
         return std::nullopt;
     }
-    const SchemaField* field = type.findField(projection.front().text);
+    const SchemaField* field = type.findField(projection.steps.front().text);
     const std::uint32_t number =
-        field != nullptr ? field->number : readFieldNumber(projection.front());
+        field != nullptr ? field->number : readFieldNumber(projection.steps.front());
     field = type.findField(number);
     // A sibling selects the variant.
     if (field != nullptr && !field->variants.empty()) {
@@ -126,7 +126,7 @@ std::optional<ProjectedField> findProjectedField(const MessageType& type, Projec
     }
     // The next step of a map is a key.
     const bool isMap = field != nullptr && field->isMap();
-    return ProjectedField{number, isMap ? Projection() : projection.subspan(1)};
+    return ProjectedField{number, isMap ? Projection() : projection.enter()};
 }
 
 /// Each function returns false if the type does not fit.
@@ -216,7 +216,7 @@ private:
             if (field.kind == FieldKind::Message) {
                 json::Value ignored;
                 return decodeMessage(value.content, *field.message, depth + 1, ignored,
-                                     {&kNoField, 1});
+                                     {{&kNoField, 1}});
             }
             for (base::BytesView packed = value.content; codec != nullptr && !packed.empty();) {
                 if (!takeWireNumber(packed, codec->wireType)) {

@@ -76,10 +76,10 @@ std::optional<GuessedType> guessMessageType(std::span<const WireField> values, i
         }
     }
     Projection inner;
-    if (selectsOneField(projection)) {
-        std::erase_if(fields, [number = readFieldNumber(projection.front())](
+    if (projection.selectsOneField()) {
+        std::erase_if(fields, [number = readFieldNumber(projection.steps.front())](
                                   const WireField& field) { return field.number != number; });
-        inner = projection.subspan(1);
+        inner = projection.enter();
     }
     if (!std::ranges::is_sorted(fields, {}, identifyField)) {
         std::ranges::sort(fields, {}, identifyField);

@@ -86,6 +86,26 @@ TEST(Payload, ShortPreviewDoesNotDecodeALargePayload) {
     EXPECT_TRUE(previewPayload(array, 200).english().starts_with("dc ff ff 00"));
 }
 
+TEST(Payload, ShortPreviewIsTheStartOfALongOne) {
+    for (const char* hex : {"94009201029093919103a16104", "83a16192c001a16281a163c403000102a16480",
+                            "08010802080312050a03616263", "5b302c5b312c5b5d5d2c7b2261223a327d5d"}) {
+        const base::Bytes bytes = parseHex(hex);
+        const std::string whole = previewPayloadTree(bytes, 1000).english();
+        const std::string line = whole.substr(0, whole.find(" · "));
+        ASSERT_TRUE(line.starts_with('[') || line.starts_with('{')) << whole;
+        for (std::size_t length = 1; length < line.size(); ++length) {
+            EXPECT_EQ(previewPayloadTree(bytes, length).english(),
+                      line.substr(0, length) + "…" + whole.substr(line.size()));
+        }
+    }
+}
+
+TEST(Payload, ShortPreviewChecksTheValuesThatItOmits) {
+    // The last element is a map with an array as its key.
+    EXPECT_FALSE(previewPayloadTree(parseHex("95000000008190c0"), 2).english().contains("msgpack"));
+    EXPECT_TRUE(previewPayloadTree(parseHex("95000000008100c0"), 2).english().contains("msgpack"));
+}
+
 TEST(Payload, NeverShowsKeys) {
     app_protocols::SerfQuery query;
     query.name = "_serf_install-key";
