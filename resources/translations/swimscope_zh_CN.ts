@@ -2082,8 +2082,8 @@
             <translation>无法加入，改为仅观察：{0}</translation>
         </message>
         <message>
-            <source>The name {0} is in use by the node at {1}. Joining as {2} instead.</source>
-            <translation>名称 {0} 已被位于 {1} 的节点使用，改用名称 {2} 加入。</translation>
+            <source>The name {0} is in use by the node at {1}. The local node will use another.</source>
+            <translation>名称 {0} 已被位于 {1} 的节点使用，本地节点将改用其他名称。</translation>
         </message>
         <message>
             <source>Name conflict: the agent at {1} also uses the name {0}. The local node is rejoining as {2}. Check that agent: if it has stopped gossiping, restart it about a minute after {0} is listed as failed.</source>

@@ -458,12 +458,12 @@ base::Status ModeMachine::pickFreeName(const base::Endpoint& owner) {
     if (!m_config.hasDefaultName) {
         return base::Error{describeNameInUse(name, owner)};
     }
-    const std::string free = findFreeName();
+    // The join plan or the user can still replace the free name.
     m_outbox.notify(
         SessionNotice::Severity::Info,
-        base::phrase("The name {0} is in use by the node at {1}. Joining as {2} instead.", name,
-                     owner.toString(), free));
-    m_settings.setName(free, /*isDefault=*/true);
+        base::phrase("The name {0} is in use by the node at {1}. The local node will use another.",
+                     name, owner.toString()));
+    m_settings.setName(findFreeName(), /*isDefault=*/true);
     return {};
 }
 
