@@ -600,7 +600,7 @@ std::string toText(const Metrics& metrics);
 ///
 /// `Char` is a parameter so that a program's own formatter is more specialized, and is selected.
 template <swimscope::cluster_api::Formattable T, std::same_as<char> Char>
-struct std::formatter<T, Char> {
+struct std::formatter<T, Char> {  // NOLINT(bugprone-std-namespace-modification): T is our type.
     constexpr auto parse(std::format_parse_context& context) { return m_text.parse(context); }
 
     template <typename Context>

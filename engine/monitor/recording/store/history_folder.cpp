@@ -106,7 +106,7 @@ base::Result<std::string> setHistoryAside(const std::string& path) {
     if (const base::Status locked = storage::lockDatabase(lock, path); !locked) {
         return locked.error();
     }
-    const std::string target = storage::makeSetAsidePath(path);
+    std::string target = storage::makeSetAsidePath(path);
     std::error_code error;
     std::filesystem::rename(path, target, error);
     if (error) {

@@ -16,7 +16,7 @@ namespace swimscope::cli {
 /// has details. The heading of the incident summarizes the rest after each poll round.
 class FindingLog {
 public:
-    FindingLog(bool json, FindingStyle style) : m_json(json), m_style(style) {}
+    FindingLog(bool json, FindingStyle style) : m_json(json), m_style(std::move(style)) {}
 
     std::string format(const events::StatusUpdate& update, const WallAnchor& at);
     /// Returns the headings of the incidents that changed since the last call, unless a heading

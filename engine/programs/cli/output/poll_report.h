@@ -21,7 +21,7 @@ const events::JournalEntry* findNotice(const events::FeedRecord& record);
 class PollReport {
 public:
     explicit PollReport(PollProgramOptions options, TextStyle style = {})
-        : m_options(std::move(options)), m_style(style) {}
+        : m_options(std::move(options)), m_style(std::move(style)) {}
 
     void add(const events::FeedRecord& record);
     /// Discards the responses and failures, which would otherwise accumulate in a watch.
