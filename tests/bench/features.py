@@ -97,9 +97,10 @@ class Bench:
         return path
 
     @contextlib.contextmanager
-    def crowd(self, nodes: int) -> Iterator[list[str]]:
+    def crowd(self, nodes: int, state_records: int = 0) -> Iterator[list[str]]:
         """Imitates a cluster, and yields a seed in each of its subnets."""
-        with Process(build_go("crowd/crowd.go", self.folder), str(FIRST_NETWORK), str(nodes)) as crowd:
+        program = build_go("crowd/crowd.go", self.folder)
+        with Process(program, str(FIRST_NETWORK), str(nodes), str(state_records)) as crowd:
             crowd.read_line()
             yield [f"127.{FIRST_NETWORK}.{first // NODES_PER_SUBNET}.1" for first in range(0, nodes, NODES_PER_SUBNET)]
 
@@ -114,6 +115,7 @@ def use_capture(bench: Bench, packets: int) -> Costs:
     for options in ([], ["--json"], ["--packets"], ["--filter", "field.readings.temp>90"]):
         yield f"`{' '.join(['replay', *options])}`", bench.cli(*replay, *options)
     yield from bench.window("capture", path, bench.options.format)
+    yield from bench.window("frames", path)
 
 
 def use_full_tables(bench: Bench, packets: int) -> Costs:
@@ -166,6 +168,8 @@ def use_payload(bench: Bench, records: int) -> Costs:
     with bench.crowd(8) as seeds:
         yield "`send`", bench.cli("send", seeds[0], "-", stdin=text)
     yield from bench.window("editor", records)
+    with bench.crowd(5, records) as seeds:
+        yield from bench.window("effect", seeds[0])
 
 
 def use_schema(bench: Bench, files: int) -> Costs:

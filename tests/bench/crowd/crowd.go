@@ -1,7 +1,8 @@
-// crowd NETWORK COUNT imitates COUNT converged memberlist nodes at 127.NETWORK.x.y:7946, with 250
-// nodes in each /24. The nodes respond to pings, indirect pings and push/pulls from one shared
-// member list, and do not gossip. For each input line, the program prints the number of push/pulls
-// and UDP packets since the previous line.
+// crowd NETWORK COUNT [RECORDS] imitates COUNT converged memberlist nodes at 127.NETWORK.x.y:7946,
+// with 250 nodes in each /24. The nodes respond to pings, indirect pings and push/pulls from one
+// shared member list, and do not gossip. Their application state is a JSON array of RECORDS records,
+// which all change with the first user message. For each input line, the program prints the number
+// of push/pulls and UDP packets since the previous line.
 package main
 
 import (
@@ -26,6 +27,7 @@ const (
 	ackMsg          = 2
 	pushPullMsg     = 6
 	compoundMsg     = 7
+	userMsg         = 8
 	compressMsg     = 9
 	nackMsg         = 11
 	checksumMsg     = 12
@@ -46,7 +48,8 @@ type node struct {
 var (
 	handle         codec.MsgpackHandle
 	nodes          = map[string]node{}
-	memberList     []byte
+	before, after  []byte
+	hasMessage     atomic.Bool
 	polls, packets atomic.Int64
 )
 
@@ -65,15 +68,26 @@ func encode(kind byte, values ...any) []byte {
 	return out.Bytes()
 }
 
-// encodeMemberList returns a compressed push/pull. The nodes are in random order, as in memberlist.
-func encodeMemberList() []byte {
-	values := []any{map[string]any{"Nodes": len(nodes), "UserStateLen": 0, "Join": false}}
+func encodeState(records, offset int) []byte {
+	if records == 0 {
+		return nil
+	}
+	var state []byte
+	for i := range records {
+		state = fmt.Appendf(state, `,{"room":"payment-service-%d","temp":%d}`, i, i%100+offset)
+	}
+	return fmt.Appendf(nil, "[%s]", state[1:])
+}
+
+// encodePushPull returns a compressed push/pull. The nodes are in random order, as in memberlist.
+func encodePushPull(state []byte) []byte {
+	values := []any{map[string]any{"Nodes": len(nodes), "UserStateLen": len(state), "Join": false}}
 	for _, n := range nodes {
 		values = append(values, n)
 	}
 	var packed bytes.Buffer
 	writer := lzw.NewWriter(&packed, lzw.LSB, lzwLitWidth)
-	must(writer.Write(encode(pushPullMsg, values...)))
+	must(writer.Write(append(encode(pushPullMsg, values...), state...)))
 	writer.Close()
 	return encode(compressMsg, map[string]any{"Algo": 0, "Buf": packed.Bytes()})
 }
@@ -92,6 +106,10 @@ func (n node) respond(source io.Reader) []byte {
 		in.Discard(2 * int(count))
 		return n.respond(in)
 	}
+	if kind == userMsg {
+		hasMessage.Store(true)
+		return nil
+	}
 	var request struct {
 		SeqNo uint32
 		Node  string
@@ -106,7 +124,10 @@ func (n node) respond(source io.Reader) []byte {
 		return n.respond(lzw.NewReader(bytes.NewReader(request.Buf), lzw.LSB, lzwLitWidth))
 	case pushPullMsg:
 		polls.Add(1)
-		return memberList
+		if hasMessage.Load() {
+			return after
+		}
+		return before
 	case pingMsg:
 		if request.Node == "" || request.Node == n.Name {
 			return encode(ackMsg, response)
@@ -161,7 +182,11 @@ func main() {
 			Incarnation: 1,
 		}
 	}
-	memberList = encodeMemberList()
+	records := 0
+	if len(os.Args) > 3 {
+		records = must(strconv.Atoi(os.Args[3]))
+	}
+	before, after = encodePushPull(encodeState(records, 0)), encodePushPull(encodeState(records, 1))
 	for _, n := range nodes {
 		go n.serveTCP(must(net.ListenTCP("tcp", &net.TCPAddr{IP: n.Addr, Port: port})))
 		go n.serveUDP(must(net.ListenUDP("udp", &net.UDPAddr{IP: n.Addr, Port: port})))

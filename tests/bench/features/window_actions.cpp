@@ -1,17 +1,20 @@
 /// Uses the main window with the real engine, and measures each action for features.py:
 ///
 ///   window_actions capture PATH FORMAT
+///   window_actions frames CAPTURE_PATH
 ///   window_actions tables CAPTURE_PATH ENTRIES
 ///   window_actions recording PATH
 ///   window_actions cluster NODES SEED_ADDRESS...
 ///   window_actions histories FOLDER SEED_ADDRESS
 ///   window_actions editor RECORDS
+///   window_actions effect SEED_ADDRESS
 ///   window_actions lab NODES
 
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTableView>
 #include <algorithm>
 #include <format>
@@ -19,10 +22,12 @@
 
 #include "engine/common/base/check.h"
 #include "engine/common/platform/process.h"
+#include "engine/monitor/capture/pcap/frame_log.h"
 #include "engine/monitor/recording/report/report.h"
 #include "gui/app/controllers/task_dialog.h"
 #include "gui/pages/cluster/cluster_page.h"
 #include "gui/pages/console/console_pane.h"
+#include "gui/pages/console/message_composer.h"
 #include "gui/pages/nodes/node_table_view.h"
 #include "gui/pages/nodes/nodes_pane.h"
 #include "gui/pages/packets/packets_page.h"
@@ -43,11 +48,13 @@ public:
     WindowActions() { m_window.resize(1440, 900); }
 
     void useCapture(const QString& path, const QString& format);
+    void useFrames(const QString& path);
     void useFullTables(const QString& path, int entries);
     void useRecording(const QString& path);
     void useCluster(int nodes, const QStringList& seeds);
     void useHistories(const QString& folder, const QString& seed);
     void useEditor(int records);
+    void useEffect(const QString& seed);
     void useLab(int nodes);
 
 private:
@@ -182,6 +189,32 @@ void WindowActions::useCapture(const QString& path, const QString& format) {
     useConsole("readings.temp");
 }
 
+/// Keeps the frames of a file as a live capture does, which needs privileges.
+struct FrameCollector final : capture::PayloadSink {
+    void handlePayload(const capture::TransportPayload&) override {}
+    void handleFrame(const capture::CapturedFrame& frame, const base::Endpoint& from,
+                     const base::Endpoint& to) override {
+        log.setNodes({from});
+        log.add(frame, from, to);
+    }
+    bool handleProgress(const capture::ReadProgress&) override { return true; }
+
+    capture::FrameLog log;
+};
+
+void WindowActions::useFrames(const QString& path) {
+    FrameCollector frames;
+    base::check(capture::readPcap(path.toStdString(), frames) && !frames.log.isEmpty());
+    measure("Save capture", [&] {
+        const auto save = [saved = std::make_shared<const capture::SavedFrames>(frames.log.copy()),
+                           file = m_output.filePath("copy.pcap").toStdString()](const auto&) {
+            saved->write(file).value();
+            return QString();
+        };
+        TaskDialog::start(m_window, {}, {}, save, [] {});
+    });
+}
+
 void WindowActions::useFullTables(const QString& path, int entries) {
     run([&] { start(makeCaptureSettings(path)); });
     run([&] { m_window.showTab(Tab::Packets); });
@@ -294,8 +327,23 @@ void WindowActions::useEditor(int records) {
     measure("Editor: type a character", [&] { editor.insertPlainText(" "); });
 }
 
+void WindowActions::useEffect(const QString& seed) {
+    run([&] { observe({seed}); }, after(5s));
+    run([&] { m_fixture.action("actionShowMessages").trigger(); });
+    run([&] {
+        m_pages.messages().composer().setTarget("node-00001");
+        m_fixture.find<QPlainTextEdit>("payloadText").insertPlainText("change");
+    });
+    run([&] { m_fixture.find<QPushButton>("sendButton").click(); }, after(1s));
+    measure(
+        "Check effect", [&] { m_fixture.find<QPushButton>("checkEffectButton").click(); },
+        [&] { return m_fixture.find<QPushButton>("checkAgainButton").isEnabled(); });
+    base::check(m_fixture.find<QPlainTextEdit>("effectResult").toPlainText().contains(": changed"));
+}
+
 void WindowActions::useLab(int nodes) {
-    measure("Lab: open", [&] { base::check(m_window.lab().open({.nodes = nodes}).isEmpty()); });
+    const LabArguments lab{.nodes = nodes, .seed = {}, .file = {}};
+    measure("Lab: open", [&] { base::check(m_window.lab().open(lab).isEmpty()); });
     measure("Lab: run for 5 s", [] {}, after(5s));
 }
 
@@ -311,6 +359,8 @@ int main(int argc, char** argv) {
     const QString& kind = arguments[0];
     if (kind == "capture") {
         actions.useCapture(arguments[1], arguments.value(2));
+    } else if (kind == "frames") {
+        actions.useFrames(arguments[1]);
     } else if (kind == "tables") {
         actions.useFullTables(arguments[1], arguments.value(2).toInt());
     } else if (kind == "recording") {
@@ -321,6 +371,8 @@ int main(int argc, char** argv) {
         actions.useHistories(arguments[1], arguments.value(2));
     } else if (kind == "editor") {
         actions.useEditor(arguments[1].toInt());
+    } else if (kind == "effect") {
+        actions.useEffect(arguments[1]);
     } else {
         actions.useLab(arguments[1].toInt());
     }
