@@ -186,9 +186,9 @@ void SessionBridge::goLive() {
 }
 
 void SessionBridge::setClock(std::shared_ptr<net::SharedClock> clock) {
-    m_clock = clock;
-    if (clock) {
-        m_status.clock().setDemoSource([clock] { return clock->wallTime(); });
+    m_clock = std::move(clock);
+    if (m_clock) {
+        m_status.clock().setDemoSource([clock = m_clock] { return clock->wallTime(); });
     } else {
         m_status.clock().setDemoSource({});
     }

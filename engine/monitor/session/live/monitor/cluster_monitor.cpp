@@ -313,10 +313,8 @@ void ClusterMonitor::handleEvent(base::Instant now, poller::PollerEvent event, O
     if (fetched) {
         fetched->view = m_analyzer.decodeState(renumberKey(fetched->view));
     }
-    if (!std::holds_alternative<poller::PollProgress>(event)) {
-        m_probes.handleEvent(now, event);
-    } else if (!m_polls.isPaused()) {
-        // A round starts the continuous probes, which must not outlast a refresh during a pause.
+    // A round starts the continuous probes, which must not outlast a refresh during a pause.
+    if (!std::holds_alternative<poller::PollProgress>(event) || !m_polls.isPaused()) {
         m_probes.handleEvent(now, event);
     }
     m_polls.handleEvent(event);
