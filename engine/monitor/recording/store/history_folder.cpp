@@ -35,6 +35,34 @@ base::WallTime lastRecordedTime(const StoredHistory& history) {
     return history.info.extent.value_or(TimeRange{}).until;
 }
 
+struct Description {
+    std::optional<StoredHistory> history{};
+    /// False if a read has failed. The next one may succeed.
+    bool isWhole = false;
+};
+
+Description readDescription(const std::string& path) {
+    const auto reader = StoreReader::open(path);
+    auto info = reader ? (*reader)->readInfo() : reader.error();
+    if (!info) {
+        return {};
+    }
+    StoredHistory history{path, *std::move(info)};
+    auto connection = (*reader)->readConnection();
+    if (!connection) {
+        return {std::move(history)};
+    }
+    history.connection = *std::move(connection);
+    const auto nodes = (*reader)->readSavedNodes();
+    if (!nodes) {
+        return {std::move(history)};
+    }
+    for (const diagnosis::SavedMember& node : *nodes) {
+        history.nodeAddresses.push_back(node.address);
+    }
+    return {std::move(history), /*isWhole=*/true};
+}
+
 /// The descriptions of the databases that have not changed. A session lists its folder six times
 /// while it connects, and opening the databases takes nearly all of that time.
 class HistoryCache {
@@ -55,9 +83,9 @@ public:
                 continue;
             }
             m_entries.erase(path);
-            if (std::optional<StoredHistory> history = describeHistory(path)) {
+            if (auto [history, isWhole] = readDescription(path); history) {
                 // Another write within the resolution of the file times could keep the stamp.
-                if (stamp.modified + kFileTimeResolution < latest) {
+                if (isWhole && stamp.modified + kFileTimeResolution < latest) {
                     m_entries[path] = {stamp, *history};
                 }
                 histories.push_back(*std::move(history));
@@ -118,20 +146,7 @@ base::Result<std::string> setHistoryAside(const std::string& path) {
 }
 
 std::optional<StoredHistory> describeHistory(const std::string& path) {
-    const auto reader = StoreReader::open(path);
-    auto info = reader ? (*reader)->readInfo() : reader.error();
-    if (!info) {
-        return std::nullopt;
-    }
-    StoredHistory history{path, *std::move(info)};
-    if (auto connection = (*reader)->readConnection()) {
-        history.connection = *std::move(connection);
-        using Nodes = std::vector<diagnosis::SavedMember>;
-        for (const diagnosis::SavedMember& node : (*reader)->readSavedNodes().value_or(Nodes())) {
-            history.nodeAddresses.push_back(node.address);
-        }
-    }
-    return history;
+    return storage::readDescription(path).history;
 }
 
 std::vector<StoredHistory> listHistories(const std::string& folder, const std::string& prefix) {

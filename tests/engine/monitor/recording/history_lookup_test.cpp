@@ -1,6 +1,7 @@
 #include "engine/monitor/recording/history_lookup.h"
 
 #include <filesystem>
+#include <fstream>
 
 #include "tests/engine/monitor/recording/store/store_fixture.h"
 
@@ -183,6 +184,28 @@ TEST_F(HistoryLookup, NoticesEachChangeOfAHistoryThatWasListed) {
     EXPECT_EQ(findKnownHistory(inFolder({.seeds = {"new"}})), first);
     std::filesystem::remove(first);
     EXPECT_EQ(findKnownHistory(inFolder({.seeds = {"new"}})), "");
+}
+
+TEST_F(HistoryLookup, ReadsAHistoryAgainAfterAReadError) {
+    const RecordingSettings settings = inFolder({.seeds = {"old"}});
+    const std::string first = record(settings, "ab");
+    const auto offset = std::stol(runSql(first,
+                                         "SELECT (rootpage - 1) * page_size FROM sqlite_schema, "
+                                         "pragma_page_size WHERE name = 'seeds'"));
+    const auto modified = std::filesystem::last_write_time(first) - 1h;
+    const auto writePageType = [&](char type) {
+        std::fstream(first, std::ios::in | std::ios::out | std::ios::binary)
+            .seekp(offset)
+            .put(type);
+        std::filesystem::last_write_time(first, modified);
+    };
+    record(inFolder({.seeds = {"other"}}), "cd");
+
+    writePageType(0);
+    EXPECT_EQ(findKnownHistory(settings), "");
+    constexpr char kTableLeaf = 13;
+    writePageType(kTableLeaf);
+    EXPECT_EQ(findKnownHistory(settings), first);
 }
 
 TEST_F(HistoryLookup, ProfileContinuesAnUnnamedHistoryButNotThatOfAnotherProfile) {
