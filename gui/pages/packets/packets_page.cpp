@@ -169,6 +169,7 @@ void PacketsPage::makeScopeBar() {
             m_model.setMeasurementsShown(true);
         }
         m_model.clearMessage();
+        m_model.finishSearch();
         // The view defers its layout, and the old scroll range would limit the position.
         m_table->doItemsLayout();
         m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
