@@ -218,6 +218,7 @@ const HashedValue& findContent(const HashedValue& entry) {
     const HashedValue& inner = isCall ? findContent(entry.children.back()) : entry;
     return isContainerValue(inner) ? inner : entry;
 }
+const HashedValue& findContent(HashedValue&& entry) = delete;
 
 /// Returns null unless `entry` has a scalar at `path`.
 const HashedValue* findEntryId(const HashedValue& entry, const IdPath& path) {

@@ -97,9 +97,11 @@ void reportBadAdvertiseAddresses(const RuleContext& context, Reporter& out) {
                 .evidence(phrase("Many hosts have this address, for example on a container bridge, "
                                  "so traffic to it does not leave the sender's host"));
         } else {
+            // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): RespondsElsewhere implies both.
+            const std::string responder = node->reach->unadvertisedAddress()->toString();
             finding.text(phrase("Unreachable advertise address: {0} ({1})", name, address))
-                .evidence(phrase("{0} responds at {1} but advertises {2}", name,
-                                 node->reach->unadvertisedAddress()->toString(), address));
+                .evidence(
+                    phrase("{0} responds at {1} but advertises {2}", name, responder, address));
         }
     }
 }
