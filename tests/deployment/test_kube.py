@@ -17,6 +17,7 @@ from support.harness import TIMEOUT, JsonProcess, assert_stays, wait_until
 
 EXIT_FINDING = 1
 EXIT_ERROR = 3
+EXIT_INCONCLUSIVE = 4
 # Age at which a pod must have joined, and the interval at which the pods are listed.
 JOIN_SECONDS = 60
 REFRESH_SECONDS = 10
@@ -351,5 +352,6 @@ class UnjoinedPodTest(KubeCase):
         self.status(namespace.service, "--upload")
         namespace.add_pod("c", join=False)
         namespace.add_pod("d", join=False, bind="127.0.0.1")
-        report = self.status(namespace.service)
+        report = self.status(namespace.service, expected_status=EXIT_INCONCLUSIVE)
+        self.assertEqual((report["status"], report["findings"]), ("converging", []))
         self.assertIn("less than a minute ago: c and d", pods_check(report))
